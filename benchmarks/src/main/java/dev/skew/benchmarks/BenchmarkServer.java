@@ -52,7 +52,7 @@ final class BenchmarkServer implements AutoCloseable {
     return new BenchmarkServer(directory, process, api, (System.nanoTime() - startNanos) / 1e6);
   }
 
-  /** From the start of the launcher until the port is open. */
+  /** The time from the start of the launcher until the port is open. */
   double readyMillis() {
     return readyMillis;
   }

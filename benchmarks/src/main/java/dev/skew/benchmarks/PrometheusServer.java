@@ -97,7 +97,7 @@ final class PrometheusServer implements AutoCloseable {
     throw new IOException("prometheus did not start:\n" + Files.readString(log));
   }
 
-  /** Such as {@code 2.42.0}. */
+  /** The server's version, such as {@code 2.42.0}. */
   String version() throws IOException, InterruptedException {
     return api().text("/api/v1/status/buildinfo").replaceFirst(".*\"version\":\"([^+\"]*).*", "$1");
   }

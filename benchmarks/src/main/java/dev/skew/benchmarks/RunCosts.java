@@ -29,7 +29,7 @@ final class RunCosts {
   private long seed;
 
   /**
-   * @param rules of which at least one must fire in each run
+   * @param rules the rules, of which at least one must fire in each run
    */
   RunCosts(List<RuleGroup> rules) {
     this.rules = rules;

@@ -26,7 +26,7 @@ final class Statistics {
     return quantile(0.5, values);
   }
 
-  /** Such as {@code median 7 ms, p99 25 ms}. */
+  /** Summarizes latencies in a text such as {@code median 7 ms, p99 25 ms}. */
   static String formatLatencies(double... millis) {
     return String.format(
         Locale.ROOT, "median %,.0f ms, p99 %,.0f ms", median(millis), quantile(0.99, millis));

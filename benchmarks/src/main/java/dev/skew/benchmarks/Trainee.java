@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 /** One person in a drill, who sends the requests of the web UI and never repairs the fault. */
 final class Trainee {
 
-  /** Of each minute; the rest is spent on the Services dashboard. */
+  /**
+   * The seconds of each minute that are spent in the terminal; the rest is spent on the Services
+   * dashboard.
+   */
   private static final int TERMINAL_SECONDS = 40;
 
   private static final int COMMAND_SECONDS = 8;

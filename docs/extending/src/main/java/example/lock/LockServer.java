@@ -23,7 +23,7 @@ final class LockServer implements NodeProcess {
   private final long leaseNanos;
   private final BooleanSupplier isStalled;
 
-  /** By the monotonic clock of this node. A restart forgets all leases. */
+  /** The end of each lease, by the monotonic clock of this node. A restart forgets all leases. */
   private final Map<String, Long> deadlines = new TreeMap<>();
 
   private int expired;

@@ -67,7 +67,6 @@ public final class EventQueue {
     return size == 0;
   }
 
-  /** Returns the number of pending events. */
   public int size() {
     return size;
   }

@@ -69,7 +69,10 @@ public interface Catalog {
     }
   }
 
-  /** In the order of the index on the class path, and by name in a directory. */
+  /**
+   * Lists the entries of a kind, in the order of the index on the class path, and by name in a
+   * directory.
+   */
   List<Entry> list(EntryKind kind);
 
   default List<String> names(EntryKind kind) {

@@ -45,7 +45,6 @@ public final class ClientHost implements Endpoint {
     return new Port(protocol, clients.size());
   }
 
-  /** Returns the event target of a bound client. */
   public EventTarget client(int index) {
     return clients.get(index);
   }

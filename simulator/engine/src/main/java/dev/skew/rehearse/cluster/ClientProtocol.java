@@ -46,7 +46,10 @@ public interface ClientProtocol {
     return null;
   }
 
-  /** The same if the server's host has not answered; null if the {@link #refusal} applies. */
+  /**
+   * The response to a message that the server's host has not answered; null if the {@link #refusal}
+   * applies.
+   */
   default @Nullable ClientResponse timeout(NodeId from, NodeId to, WireMessage undelivered) {
     return null;
   }

@@ -108,7 +108,7 @@ public final class OperatorConsole implements Endpoint {
     lastWrittenKeys.put(role, key);
   }
 
-  /** Empty if no operator has written to the system. */
+  /** Returns an empty string if no operator has written to the system. */
   public String lastWrittenKey(String role) {
     return lastWrittenKeys.getOrDefault(role, "");
   }

@@ -27,7 +27,7 @@ final class StoreOperations implements HistoryObserver {
   private final Processes processes;
   private final OpWriter out;
 
-  /** By the ID of the invocation. */
+  /** The open calls, by the ID of the invocation. */
   private final Map<Long, List<OpenCall>> open = new LinkedHashMap<>();
 
   /** A call that its process has not completed. */

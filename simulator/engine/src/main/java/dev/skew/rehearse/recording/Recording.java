@@ -25,7 +25,7 @@ import java.util.OptionalLong;
  * @param scenarioFile the scenario's file name, for messages
  * @param scenarioText the content of that file
  * @param untilNanos the requested end time; empty for the scenario's own duration
- * @param checkpoints in time order
+ * @param checkpoints the checkpoints, in time order
  * @param damage where and why the recording is truncated or corrupt; empty if it is complete
  * @param model the model under which it ran
  * @param profile the monitoring profile that replaced that of the scenario

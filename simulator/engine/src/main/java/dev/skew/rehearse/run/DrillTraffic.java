@@ -36,7 +36,10 @@ public final class DrillTraffic {
         .build();
   }
 
-  /** The same without the recorded responses of a story, which are the trainee's task. */
+  /**
+   * Continues the traffic, and drops the recorded responses of a story, which are the trainee's
+   * task.
+   */
   public static Scenario ofDrill(Scenario scenario) {
     Story story = scenario.story();
     if (story.isEmpty()) {

@@ -65,7 +65,7 @@ public final class ExpectationWarnings {
         || expectation.probe() instanceof Probe.OfInvariant;
   }
 
-  /** In the order of {@link Scenario#allExpectations}. */
+  /** The expectations in a file, in the order of {@link Scenario#allExpectations}. */
   private static List<YamlValue> expectationsIn(@Nullable YamlValue root) {
     if (root == null) {
       return List.of();

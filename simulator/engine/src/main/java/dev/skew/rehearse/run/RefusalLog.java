@@ -47,7 +47,7 @@ final class RefusalLog {
     trace.listen(this::onTrace, List.of(FaultEvent.class));
   }
 
-  /** In time order. */
+  /** The refused commands, in time order. */
   List<RefusedCommand> list() {
     return List.copyOf(refusals);
   }

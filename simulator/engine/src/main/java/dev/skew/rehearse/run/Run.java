@@ -203,7 +203,7 @@ public final class Run implements AutoCloseable {
     return perform(new TimedCommand(nowNanos, line));
   }
 
-  /** The same for a command with an ID or an origin, whose time must be the current one. */
+  /** Executes a command that has an ID or an origin. Its time must be the current one. */
   public String perform(TimedCommand command) throws FaultSyntaxException {
     check(command.atNanos() == nowNanos, "%s is not due at %d ns", command, nowNanos);
     add(command);

@@ -18,7 +18,7 @@ final class StepProgress {
   /** Whether its time was known before the run, so that the nemesis has scheduled its command. */
   final boolean isPlanned;
 
-  /** Since when it waits for its condition. */
+  /** The time since which the step has waited for its condition. */
   OptionalLong waitingNanos = OptionalLong.empty();
 
   /** When it happens or has happened. */

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * A step of a story in a run that is in progress. Its expectations are not evaluated, because that
  * would end their windows.
  *
- * @param name as in the report
+ * @param name the name, as in the report
  * @param atNanos when it happens or has happened; empty while that is not known
  * @param failure why its command failed, if it did
  */

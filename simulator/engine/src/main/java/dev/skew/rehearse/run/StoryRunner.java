@@ -41,7 +41,7 @@ final class StoryRunner {
   private final StopSchedule stops;
   private final List<StepProgress> steps = new ArrayList<>();
 
-  /** For each event that a step waits for, when it last occurred. */
+  /** The last time of each event that a step waits for. */
   private final Map<StepCondition, Long> lastEvents = new HashMap<>(); // never iterated
 
   /** The steps of a scenario's story that run with a seed; call {@link #onStop} for time 0 next. */

@@ -21,7 +21,7 @@ public final class Assumptions {
     return Listing.section(HEADING, sentences(assumptions));
   }
 
-  /** The same as one paragraph of running text. */
+  /** The assumptions as one paragraph of running text. */
   public static Optional<String> paragraph(List<String> assumptions) {
     return assumptions.isEmpty()
         ? Optional.empty()

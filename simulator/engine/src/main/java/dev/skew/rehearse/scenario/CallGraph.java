@@ -83,7 +83,7 @@ public record CallGraph(
   public enum LatencyMeter implements Labelled.ByName {
     /** No measurement; instances are called round-robin. */
     NOTHING,
-    /** As the difference of two wall-clock readings. */
+    /** Measures a latency as the difference of two wall-clock readings. */
     WALL_CLOCK,
     MONOTONIC
   }
@@ -268,7 +268,7 @@ public record CallGraph(
   /** When cached entries are served. */
   public enum CacheMode implements Labelled.ByName {
     OFF,
-    /** Until their TTL expires. */
+    /** Serves entries until their TTL expires. */
     ON,
     /** Regardless of their age. */
     STALE

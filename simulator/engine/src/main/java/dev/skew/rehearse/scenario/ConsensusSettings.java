@@ -19,8 +19,8 @@ import java.time.Duration;
  *     false
  * @param raftOnly whether members have only Raft, keys and leases, and ignore their node's version
  * @param watchers clients that watch all keys during the whole run
- * @param certificateExpiry from the start of the run until the members' certificates expire; zero
- *     for no TLS
+ * @param certificateExpiry the time from the start of the run until the members' certificates
+ *     expire; zero for no TLS
  * @param configFile whether members read their flags from {@code /etc/default/etcd}; otherwise they
  *     always have the flags that let them join
  * @param initialClusterState the initial value in that file
@@ -64,7 +64,7 @@ public record ConsensusSettings(
   /** The defaults of model 2, which is frozen. */
   static final ConsensusSettings MODEL_2 = defaults(Release.V3_4, false, false);
 
-  /** Without a configuration file, client failover and server details. */
+  /** Creates settings without a configuration file, client failover and server details. */
   public ConsensusSettings(
       Release release,
       Duration tick,

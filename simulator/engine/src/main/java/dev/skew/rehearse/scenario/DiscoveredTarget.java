@@ -180,7 +180,9 @@ public record DiscoveredTarget(
     return Optional.of(new Resolved(Labels.of(visible), config));
   }
 
-  /** The same, but empty for an invalid target too, which Prometheus does not scrape. */
+  /**
+   * Resolves the target; empty also if it is invalid, because Prometheus then does not scrape it.
+   */
   public Optional<Resolved> resolveIfValid(MonitoringProfile profile) {
     try {
       return resolve(profile);

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * <p>Only the level, title, briefing and runbook may be shown before the drill has ended.
  *
- * @param level from 1 to {@link #LEVELS}; empty for a drill outside a course
+ * @param level the level, from 1 to {@link #LEVELS}; empty for a drill outside a course
  * @param runbook the name of the runbook for the page
  * @param pages the names of the alerts expected for the incident
  * @param missingAlerts the names of alerts that the team lacks, which are not evaluated
@@ -51,7 +51,6 @@ public record DrillPart(
     List<Stakeholder> stakeholders,
     List<Diagnosis> diagnoses) {
 
-  /** The number of difficulty levels. */
   public static final int LEVELS = 3;
 
   /**

@@ -74,7 +74,8 @@ public record Expectation(
     /**
      * A query over scraped metrics.
      *
-     * @param expression in PromQL; every series that it returns must satisfy the condition
+     * @param expression the query in PromQL; every series that it returns must satisfy the
+     *     condition
      */
     record OfMetric(String expression, Condition condition) implements Compared {}
 
@@ -136,11 +137,11 @@ public record Expectation(
 
   /** When within the window the condition must hold. */
   public enum Edge implements Labelled.ByName {
-    /** At its end, for the value accumulated over the window. */
+    /** Checks the value that has accumulated at the end of the window. */
     END,
-    /** At some time in it. */
+    /** The condition must hold at some time in the window. */
     ANY,
-    /** Throughout it. */
+    /** The condition must hold throughout the window. */
     ALWAYS
   }
 

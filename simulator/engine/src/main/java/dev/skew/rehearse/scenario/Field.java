@@ -20,12 +20,10 @@ public record Field<T, V>(
     @Nullable Function<Values, V> inherits,
     String doc) {
 
-  /** An optional field. */
   public static <T, V> Field<T, V> of(String key, Shape<V> shape, Function<T, V> get, String doc) {
     return new Field<>(key, shape, get, false, null, doc);
   }
 
-  /** A required field. */
   public static <T, V> Field<T, V> required(
       String key, Shape<V> shape, Function<T, V> get, String doc) {
     return new Field<>(key, shape, get, true, null, doc);

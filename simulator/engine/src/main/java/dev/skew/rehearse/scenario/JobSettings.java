@@ -36,7 +36,7 @@ public record JobSettings(
     metricRelabeling = List.copyOf(metricRelabeling);
   }
 
-  /** For targets that are scraped directly. */
+  /** Creates settings for targets that are scraped directly. */
   public JobSettings(
       String name,
       Optional<Duration> interval,
@@ -58,7 +58,7 @@ public record JobSettings(
         Scraping.INHERITED);
   }
 
-  /** Without a choice of static targets. */
+  /** Creates settings without a choice of static targets. */
   public JobSettings(
       String name,
       Optional<Duration> interval,
@@ -83,7 +83,6 @@ public record JobSettings(
         name, Optional.empty(), Optional.empty(), Optional.empty(), Map.of(), List.of(), List.of());
   }
 
-  /** A job's defaults. */
   static JobSettings defaultsOf(ScrapeJob job) {
     Optional<Boolean> honor = Optional.of(job.describesOthers());
     return new JobSettings(

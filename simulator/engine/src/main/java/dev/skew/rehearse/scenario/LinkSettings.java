@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * regions, then the default. Values that a rule omits come from the default.
  *
  * @param client between a client and any node; null if clients have no rule of their own
- * @param betweenRegions in file order
- * @param betweenNodes in file order
+ * @param betweenRegions the rules for pairs of regions, in file order
+ * @param betweenNodes the rules for pairs of nodes, in file order
  * @param congestionControl the algorithm of all machines
  */
 public record LinkSettings(

@@ -50,7 +50,6 @@ public record MonitoringProfile(
           Map.of(),
           Optional.empty());
 
-  /** The names of the built-in profiles. */
   public static final List<String> BUILT_IN = List.of("kube-prometheus", "cassandra-mixin");
 
   /** The most services that a profile can name in one place. */
@@ -64,7 +63,7 @@ public record MonitoringProfile(
     services = Collections.unmodifiableMap(new TreeMap<>(services));
   }
 
-  /** Without external labels. */
+  /** Creates a profile without external labels. */
   public MonitoringProfile(
       Mode mode,
       Duration evaluationInterval,
@@ -78,7 +77,7 @@ public record MonitoringProfile(
         mode, evaluationInterval, global, jobs, source, services, metrics, hasTraces, Labels.EMPTY);
   }
 
-  /** With traces. */
+  /** Creates a profile with traces. */
   public MonitoringProfile(
       Mode mode,
       Duration evaluationInterval,
@@ -90,7 +89,7 @@ public record MonitoringProfile(
     this(mode, evaluationInterval, global, jobs, source, services, metrics, true);
   }
 
-  /** With the default metric names, and the same settings for all services. */
+  /** Creates a profile with the default metric names, and the same settings for all services. */
   public MonitoringProfile(
       Mode mode,
       Duration evaluationInterval,
@@ -116,7 +115,6 @@ public record MonitoringProfile(
     return Objects.requireNonNull(profile).withSource(Optional.of(new SourceText(name, text)));
   }
 
-  /** The built-in profile of this name. */
   public static Optional<MonitoringProfile> builtIn(String name) {
     if (!BUILT_IN.contains(name)) {
       return Optional.empty();
@@ -234,7 +232,6 @@ public record MonitoringProfile(
     return PromqlOptions.of(mode).withSubqueryStep(evaluationInterval.toMillis());
   }
 
-  /** The global scrape settings. */
   public ScrapeSettings scrapeSettings() {
     return new ScrapeSettings(global.intervalNanos(), global.timeoutNanos(), 0, mode == Mode.V3);
   }

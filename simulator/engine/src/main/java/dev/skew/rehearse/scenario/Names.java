@@ -39,7 +39,7 @@ public record Names(
     return of(scenario, List.of());
   }
 
-  /** The same, with what the faults of an operator's commands create. */
+  /** The names of a scenario, and those that the faults of an operator's commands create. */
   public static Names of(Scenario scenario, List<Fault> commanded) {
     List<Fault> faults = new ArrayList<>(PlannedFaults.of(scenario.commands()).faults());
     faults.addAll(commanded);

@@ -362,7 +362,7 @@ public final class ObjectShape<T> implements Shape<T> {
       return new ObjectShape<>(this, factory);
     }
 
-    /** For a record whose components are the fields, in the same order. */
+    /** Completes the shape of a record whose components are the fields, in the same order. */
     @SuppressWarnings("unchecked") // the constructor is that of the template
     public ObjectShape<T> makeRecord() {
       Class<T> type = (Class<T>) template.getClass();

@@ -85,7 +85,7 @@ public record Placed(String program, String namespace, String workload, int repl
         .toList();
   }
 
-  /** False if errors in a file may have hidden some. */
+  /** Returns false if errors in a file may have hidden some. */
   public static boolean areKnown(FaultScope scope) {
     return !(scope instanceof Names)
         || Plugins.of(Host.class).stream().allMatch(host -> scope.withRole(host.name()).isEmpty())

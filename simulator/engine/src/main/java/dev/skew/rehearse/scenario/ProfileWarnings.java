@@ -18,7 +18,7 @@ public final class ProfileWarnings {
 
   private ProfileWarnings() {}
 
-  /** At most one message per job and cause. */
+  /** The warnings about a scenario's profile, at most one per job and cause. */
   public static List<String> of(Scenario scenario) {
     List<DiscoveredTarget> all =
         DiscoveredTarget.of(scenario).stream()

@@ -16,7 +16,7 @@ public enum QueueProduct implements Keyword {
 
   /** A failed job waits in the retry set, outside its queue. The real pauses grow. */
   SIDEKIQ("Sidekiq", OnFailure.HIDE, "redelivery", "30s"),
-  /** With the default visibility timeout. */
+  /** A standard queue, with the default visibility timeout. */
   SQS("an SQS standard queue", OnFailure.HIDE, "redelivery", "30s"),
   /** A consumer that prefetches several messages goes on with the others. */
   RABBITMQ("RabbitMQ with a consumer that requeues", OnFailure.REQUEUE, "redelivery", "5s");

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * All inputs of a run except its seed.
  *
- * @param name as shown in reports and lists
+ * @param name the name, as shown in reports and lists
  * @param teaches a one-line takeaway; may be empty
  * @param start the wall-clock time at virtual time 0
  * @param duration the run's length in virtual time
@@ -294,7 +294,6 @@ public record Scenario(
     return Stream.concat(expect.stream(), ofSteps).toList();
   }
 
-  /** A copy with other expectations. */
   public Scenario withExpect(List<Expectation> other) {
     return new ScenarioCopy(this).expect(other).build();
   }
@@ -364,7 +363,7 @@ public record Scenario(
       sections = List.copyOf(sections);
     }
 
-    /** With the retention and hosts of the default model. */
+    /** Creates the machinery with the retention and hosts of the default model. */
     public Machinery(
         ConsensusSettings consensus,
         StoreSettings store,

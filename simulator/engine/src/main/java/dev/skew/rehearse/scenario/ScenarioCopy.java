@@ -40,14 +40,14 @@ public final class ScenarioCopy {
     return this;
   }
 
-  /** Also removes the story, which was that of the former timeline. */
+  /** Replaces the timeline, and removes the story, which belonged to the former one. */
   ScenarioCopy timeline(List<TimelineEntry> other) {
     timeline = other;
     story = Story.NONE;
     return this;
   }
 
-  /** Also replaces the timeline. */
+  /** Replaces the story, and the timeline with the story's own. */
   public ScenarioCopy story(Story other) {
     timeline = other.timeline();
     story = other;

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param label the default job name
  * @param port the metrics port. Clients on the same node use consecutive ports from this one.
  * @param pattern matches the names commonly used for such a job
- * @param path of the metrics page
+ * @param path the path of the metrics page
  * @param describesOthers whether its series are about other objects than the target, so that their
  *     labels are honored by default
  * @param versions the presets of a profile that choose a version of its exporter, the default
@@ -69,7 +69,6 @@ public record ScrapeJob(
         : List.of(new ScrapeJob(role, system.metricsPort(), system.jobPattern()));
   }
 
-  /** The jobs of a role that a scenario has. */
   public static List<ScrapeJob> ofRole(String role, Scenario scenario) {
     return ofRole(role).stream()
         .filter(

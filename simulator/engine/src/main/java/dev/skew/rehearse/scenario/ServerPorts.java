@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * The TCP ports on which a server accepts each channel.
  *
- * @param forClients for the nodes of other roles
- * @param forPeers for the nodes of its own role
+ * @param forClients the ports for the nodes of other roles
+ * @param forPeers the ports for the nodes of its own role
  */
 public record ServerPorts(Map<Channel, Integer> forClients, Map<Channel, Integer> forPeers) {
 
@@ -52,7 +52,7 @@ public record ServerPorts(Map<Channel, Integer> forClients, Map<Channel, Integer
     return forClients.values().stream().min(Integer::compare).orElse(Packet.NO_PORT);
   }
 
-  /** In ascending order. */
+  /** The distinct ports, in ascending order. */
   public List<Integer> all() {
     return Stream.concat(forClients.values().stream(), forPeers.values().stream())
         .distinct()

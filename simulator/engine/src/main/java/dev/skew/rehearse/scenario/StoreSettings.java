@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The settings of the quorum store; the defaults are Cassandra's where it has them.
  *
- * @param keyspaces at least one; the first holds the keys that match no other
+ * @param keyspaces the keyspaces, at least one; the first holds the keys that match no other
  * @param vnodes the number of tokens per node on the ring
  * @param writeTimeout the coordinator's write timeout
  * @param readTimeout the coordinator's read timeout
@@ -70,7 +70,7 @@ public record StoreSettings(
   /** The defaults of model 1, which is frozen. */
   static final StoreSettings MODEL_1 = DEFAULT.with(Storage.OFF);
 
-  /** With the default storage engine. */
+  /** Creates settings with the default storage engine. */
   public StoreSettings(
       List<Keyspace> keyspaces,
       int vnodes,
@@ -94,7 +94,7 @@ public record StoreSettings(
         Storage.DEFAULT);
   }
 
-  /** Without client failover. */
+  /** Creates settings without client failover. */
   public StoreSettings(
       List<Keyspace> keyspaces,
       int vnodes,
@@ -120,7 +120,7 @@ public record StoreSettings(
         false);
   }
 
-  /** Like Dynamo, with the timestamps of coordinators. */
+  /** Creates settings for a store like Dynamo, with the timestamps of coordinators. */
   public StoreSettings(
       List<Keyspace> keyspaces,
       int vnodes,
@@ -279,15 +279,15 @@ public record StoreSettings(
 
   /** How a store orders two versions. */
   public enum Versioning implements Labelled.ByName {
-    /** By causality; concurrent versions are kept as siblings. */
+    /** Orders versions by causality; concurrent versions are kept as siblings. */
     VECTOR_CLOCK,
-    /** By the coordinator's physical clock: skew loses writes. */
+    /** Orders versions by the coordinator's physical clock: skew loses writes. */
     LAST_WRITE_WINS,
-    /** By a hybrid logical clock. */
+    /** Orders versions by a hybrid logical clock. */
     HLC,
     /** Values merge automatically. */
     CRDT,
-    /** By the physical clock of one node. */
+    /** Orders versions by the physical clock of one node. */
     DB_TIMESTAMP;
 
     /** Whether a version is one timestamp. */
@@ -319,7 +319,7 @@ public record StoreSettings(
     public static final Repair DEFAULT =
         new Repair(true, Duration.ofHours(3), true, Duration.ofSeconds(1), Duration.ofSeconds(18));
 
-    /** With ten days of grace and no scheduled repair. */
+    /** Creates settings with ten days of grace and no scheduled repair. */
     public Repair(
         boolean hintedHandoff,
         Duration hintWindow,

@@ -21,7 +21,6 @@ public record StoreUse(NodeId client, String store, String keyPrefix) {
     return SystemSchema.all().stream().flatMap(each -> each.storeUses(scenario).stream()).toList();
   }
 
-  /** The uses of one store. */
   public static List<StoreUse> of(String store, Scenario scenario) {
     return in(scenario).stream().filter(each -> each.store.equals(store)).toList();
   }

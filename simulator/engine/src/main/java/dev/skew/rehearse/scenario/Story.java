@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 /**
  * A timeline whose entries are the steps of an incident.
  *
- * @param steps in file order; a step comes after the one that it follows
- * @param traineeSteps in a drill, the recorded responses, which are left to the trainee
+ * @param steps the steps, in file order; a step comes after the one that it follows
+ * @param traineeSteps the recorded responses of a drill, which are left to the trainee
  */
 public record Story(List<StoryStep> steps, List<StoryStep> traineeSteps) {
 
@@ -101,7 +101,7 @@ public record Story(List<StoryStep> steps, List<StoryStep> traineeSteps) {
   }
 
   /**
-   * For each step, its time if all conditions hold at once. A step that names neither a time nor a
+   * The time of each step if all conditions hold at once. A step that names neither a time nor a
    * step is taken to follow the one above it.
    */
   public List<Duration> earliestTimes() {
@@ -122,10 +122,10 @@ public record Story(List<StoryStep> steps, List<StoryStep> traineeSteps) {
   }
 
   /**
-   * For each step, its time in the postmortem. A step with nothing but {@code at} is on time,
-   * unless the story states a recorded time for any step, and so may compress time.
+   * The time of each step in the postmortem. A step with nothing but {@code at} is on time, unless
+   * the story states a recorded time for any step, and so may compress time.
    *
-   * @param start of the run
+   * @param start the start of the run
    */
   public List<Optional<Instant>> recordedTimes(Instant start) {
     boolean isOnTime = steps.stream().noneMatch(each -> each.recorded().isPresent());
@@ -205,7 +205,8 @@ public record Story(List<StoryStep> steps, List<StoryStep> traineeSteps) {
   /**
    * A scenario in which each entry of the timeline is replaced, and which keeps its other steps.
    *
-   * @param replacements in the order of the timeline; an empty one leaves out the command
+   * @param replacements the new entries, in the order of the timeline; an empty one leaves out the
+   *     command
    */
   public static Scenario replaceCommands(
       Scenario scenario, List<Optional<TimelineEntry>> replacements) {

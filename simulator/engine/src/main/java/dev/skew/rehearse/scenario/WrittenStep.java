@@ -22,7 +22,6 @@ record WrittenStep(StoryStep step, Optional<LocalTime> recordedTime, boolean isO
   /** A time of day may lie this far before the step above it, without being on the next day. */
   private static final Duration OUT_OF_ORDER = Duration.ofHours(12);
 
-  /** The commands of all entries. */
   static List<TimelineEntry> commands(List<WrittenStep> entries) {
     return entries.stream().flatMap(each -> each.step.command().stream()).toList();
   }
@@ -30,7 +29,7 @@ record WrittenStep(StoryStep step, Optional<LocalTime> recordedTime, boolean isO
   /**
    * The story that a valid timeline tells.
    *
-   * @param start of the run, from which times of day take their date
+   * @param start the start of the run, from which times of day take their date
    */
   static Story story(List<WrittenStep> entries, Instant start) {
     if (entries.stream().allMatch(WrittenStep::isOnlyCommand)) {

@@ -11,7 +11,7 @@ import java.util.List;
  * The alerts of a run.
  *
  * @param dates converts the timestamps of episodes and pages
- * @param episodes in order of start
+ * @param episodes the episodes, in order of start
  * @param pages all notifications sent, including warnings and resolutions
  * @param countedPages the indexes of those that count as pages, in ascending order
  */

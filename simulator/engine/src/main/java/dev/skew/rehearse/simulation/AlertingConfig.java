@@ -41,7 +41,9 @@ public record AlertingConfig(
     return new AlertingConfig(rules, List.of(), Optional.empty());
   }
 
-  /** With the rules as a monitoring system evaluates them, which adapts the built-in ones. */
+  /**
+   * A copy with the rules as a monitoring system evaluates them, which adapts the built-in ones.
+   */
   public AlertingConfig evaluatedBy(RunListener monitoring) {
     return new AlertingConfig(monitoring.ruleGroups(), skipped, routing, ignored);
   }

@@ -194,7 +194,7 @@ public final class Cluster {
     deployments.add(deployment);
   }
 
-  /** In the order of their systems. */
+  /** The deployments, in the order of their systems. */
   public List<Deployment> deployments() {
     return deployments.all();
   }
@@ -222,7 +222,7 @@ public final class Cluster {
     injections = source;
   }
 
-  /** For checkers only. */
+  /** The starts of faults, which only checkers may read. */
   public FaultStarts faultStarts() {
     return faultStarts;
   }
@@ -274,7 +274,7 @@ public final class Cluster {
     return newDisk(node, machines.disk(node), image);
   }
 
-  /** The same with other latencies. */
+  /** A disk with the given latencies for a node, which writes to an image. */
   public <R> WalDisk<R> newDisk(
       NodeId node, Latency append, Latency fsync, WalDisk.Image<R> image) {
     return newDisk(node, machines.disk(node, append, fsync), image);

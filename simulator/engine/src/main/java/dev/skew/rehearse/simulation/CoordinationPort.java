@@ -55,7 +55,7 @@ public final class CoordinationPort implements ProcessLibrary {
   /**
    * Sends an operation to a server.
    *
-   * @param timeoutNanos on the node's clock
+   * @param timeoutNanos the timeout, on the node's clock
    * @param done called once in a later step of the process, unless the process exits first
    * @return the ID for {@link #cancel}
    */

@@ -19,7 +19,7 @@ public interface CoordinationStore {
    */
   Optional<List<Coordination.Entry>> read(String prefix, Predicate<NodeId> isReachable);
 
-  /** The same for a tool that reaches all servers. */
+  /** What a tool that reaches all servers would read under a prefix now. */
   default Optional<List<Coordination.Entry>> read(String prefix) {
     return read(prefix, server -> true);
   }

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param name machine-readable
  * @param title human-readable
  * @param detail the reason for the result, with the figures
- * @param figures by name, in display order
+ * @param figures the figures, by name, in display order
  * @param remedy what would let a run evaluate it; empty if this run has
  */
 public record Criterion(

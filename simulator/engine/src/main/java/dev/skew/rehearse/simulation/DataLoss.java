@@ -29,7 +29,7 @@ public record DataLoss(
   /** The name of that criterion. */
   public static final String CRITERION = "no-data-loss";
 
-  /** Empty for a report without criteria. */
+  /** Returns empty for a report without criteria. */
   public static Optional<DataLoss> of(Report report) {
     return report.criteria().stream()
         .filter(each -> each.name().equals(CRITERION))

@@ -53,7 +53,6 @@ public abstract class Deployment {
     return system;
   }
 
-  /** The nodes of its role. */
   public final List<NodeId> members() {
     return members;
   }
@@ -127,7 +126,7 @@ public abstract class Deployment {
     return configured;
   }
 
-  /** The same for the client of a workload. */
+  /** How the client of a workload chooses among the configured endpoints. */
   public Endpoints endpoints(Workload workload, Topology.Node client, Endpoints configured) {
     return endpoints(client, configured);
   }

@@ -30,7 +30,6 @@ public record Firewalls(Cluster cluster) {
         : Optional.empty();
   }
 
-  /** The ports of the server on a machine. */
   public Optional<ServerPorts> portsOf(NodeId machine) {
     return ServerPorts.of(cluster.members().get(machine.index()), Names.of(cluster.scenario()));
   }

@@ -31,7 +31,7 @@ public interface Footprint {
     return 50 * servers;
   }
 
-  /** The same for a system whose series depend on the scenario. */
+  /** The number of series that all its machines export, if that depends on the scenario. */
   default double series(Scenario scenario, double servers) {
     return series(servers);
   }

@@ -206,7 +206,7 @@ public record Report(
     return hasCheckedNothing(verdict, expectations);
   }
 
-  /** The same for the parts of a report. */
+  /** Whether a verdict is a pass only because none of the expectations could fail. */
   public static boolean hasCheckedNothing(Verdict verdict, List<ExpectationResult> expectations) {
     return verdict == Verdict.PASSED
         && expectations.stream()
@@ -323,13 +323,13 @@ public record Report(
     }
   }
 
-  /** In how many runs of a sweep an expectation has to be met. */
+  /** The runs of a sweep in which an expectation has to be met. */
   public enum Scope implements Keyword {
-    /** In each of them. */
+    /** Every run must meet it. */
     EVERY_SEED,
     /** In at least one, to show that a failure is possible. */
     SOME_SEED,
-    /** In none, because the expectation is undecided. */
+    /** No run has to meet it, because the expectation is undecided. */
     NO_SEED
   }
 

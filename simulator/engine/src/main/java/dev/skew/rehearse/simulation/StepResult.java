@@ -68,7 +68,7 @@ public record StepResult(
     }
   }
 
-  /** False if it follows a step that did not happen. */
+  /** Returns false if it follows a step that did not happen. */
   public boolean isReached() {
     return !times.equals(Times.NONE);
   }
@@ -91,7 +91,9 @@ public record StepResult(
             "Only optional steps were missed, such as those that an action item prevents, and they do not fail the run.");
   }
 
-  /** As in "6 of 7 steps reproduced: 2 scripted, 4 emerged, 1 missed". */
+  /**
+   * Counts the steps by status, as in "6 of 7 steps reproduced: 2 scripted, 4 emerged, 1 missed".
+   */
   public static String summary(List<StepResult> steps) {
     Map<Status, Long> counts = new EnumMap<>(Status.class);
     steps.forEach(each -> counts.merge(each.status, 1L, Long::sum));

@@ -128,7 +128,7 @@ public final class StorePort {
    *
    * @param operation its keys have the declared prefix, and its values are unique in the run
    * @param critical whether it passes a freeze of non-critical writes
-   * @param timeoutNanos on the node's clock
+   * @param timeoutNanos the timeout, on the node's clock
    * @param done called once in a later step of the process, unless the process exits first
    */
   public void submit(

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /**
  * A setting that a scenario or a command gives, and that the run accepts without simulating it.
  *
- * @param name as the user has written it
+ * @param name the name, as the user has written it
  * @param place the section, object or node that has it
  * @param behavior a sentence on what happens instead; empty if the setting simply has no effect
  */

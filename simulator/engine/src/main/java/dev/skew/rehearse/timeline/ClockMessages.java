@@ -34,7 +34,7 @@ final class ClockMessages {
         + end;
   }
 
-  /** Empty for the routine messages of chronyd. */
+  /** Returns empty for the routine messages of chronyd. */
   static Optional<String> of(ChronydLogged logged) {
     String measured =
         "chronyd measured the clock of "

@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /** Selects notable trace events and describes each in one line. */
 public final class TimelineWriter implements TimelineSink {
 
-  /** Per invariant. */
+  /** The most violations that the timeline shows per invariant. */
   private static final int MAX_VIOLATIONS = 5;
 
   private final TimelineLines lines = new TimelineLines();

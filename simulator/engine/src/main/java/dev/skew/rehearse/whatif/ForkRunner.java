@@ -51,7 +51,7 @@ public record ForkRunner(
     return compare(fork, Silences.NONE, progress);
   }
 
-  /** The same with silences applied. */
+  /** Runs and compares both branches, with silences applied. */
   public RunComparison compare(
       Fork fork, Silences silences, Supplier<Consumer<Checkpoint>> progress) throws ForkException {
     AlertingConfig alerting = new AlertingConfig(rules, List.of(), routing);

@@ -15,11 +15,11 @@ import java.util.List;
 /**
  * A timeline entry or operator command of a run.
  *
- * @param name as in the trace: the entry's ID or else its text; {@code command-0} for the
+ * @param name the name, as in the trace: the entry's ID or else its text; {@code command-0} for the
  *     operator's first command. A step that waits has its name in the story.
  * @param id the ID that it was given, or else its name
  * @param atNanos its first occurrence in the period of interest
- * @param line in the fault grammar
+ * @param line the command, in the fault grammar
  */
 public record ScheduledAction(String name, String id, long atNanos, String line) {
 

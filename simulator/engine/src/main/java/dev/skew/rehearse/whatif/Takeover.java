@@ -63,7 +63,10 @@ public final class Takeover {
     return scenario.withStory(new Story(steps, story.traineeSteps()));
   }
 
-  /** Until when the traces are equal. That of a fault has its duration, so it can differ early. */
+  /**
+   * The time until which the traces are equal. That of a fault has its duration, so it can differ
+   * early.
+   */
   public static long sameTraceUntilNanos(Scenario scenario, List<String> names, long atNanos) {
     Story story = scenario.story();
     List<Optional<Duration>> times = story.fixedTimes();

@@ -92,7 +92,7 @@ final class KeyJournal {
     return servers;
   }
 
-  /** In the order of their results. */
+  /** The reads, in the order of their results. */
   List<Read> reads() {
     return reads;
   }

@@ -78,7 +78,7 @@ final class ServerJournal {
     return states.getOrDefault(server, List.of());
   }
 
-  /** Empty if the server had never started. */
+  /** Returns empty if the server had never started. */
   Optional<State> stateAt(NodeId server, long atNanos) {
     return statesOf(server).stream()
         .takeWhile(each -> each.atNanos() <= atNanos)

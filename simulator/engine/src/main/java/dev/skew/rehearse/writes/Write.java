@@ -56,7 +56,7 @@ public final class Write {
     return values;
   }
 
-  /** Empty for a deletion. */
+  /** Returns empty for a deletion. */
   public Optional<String> value() {
     return value;
   }

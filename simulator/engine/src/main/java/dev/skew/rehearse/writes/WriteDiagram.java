@@ -13,7 +13,7 @@ import java.util.List;
  *     client
  * @param heldNanos the time of what the servers hold: when the loss was found, or else that of the
  *     last row
- * @param rows in the order of time
+ * @param rows the rows, in the order of time
  */
 public record WriteDiagram(
     WriteSummary write,

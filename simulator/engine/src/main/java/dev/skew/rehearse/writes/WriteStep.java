@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /**
  * A row of a sequence diagram: a message, or something that happened on one node.
  *
- * @param moment for a message, its arrival or the time at which it was dropped
+ * @param moment the arrival of a message, or the time at which it was dropped
  * @param from the sender of a message
  * @param sentNanos present for a message that arrived
  */

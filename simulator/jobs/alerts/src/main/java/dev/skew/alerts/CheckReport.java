@@ -13,7 +13,7 @@ import java.util.Optional;
 /**
  * The result of checking a set of rules.
  *
- * @param files in the order of the request
+ * @param files the files, in the order of the request
  * @param coverage which alerts can be exercised, and which a routing delivers
  * @param wiring the audit of the monitoring files, if there is one
  */

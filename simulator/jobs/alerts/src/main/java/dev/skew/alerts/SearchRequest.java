@@ -16,9 +16,9 @@ import java.util.Set;
  * Asks for fault schedules that violate a property. The constructor throws a {@link
  * BadInputException} if a number is out of range.
  *
- * @param scenario with the user's profile; its timeline is ignored
+ * @param scenario the scenario, with the user's profile; its timeline is ignored
  * @param runs how many schedules to try
- * @param seed of the first run and of the search itself
+ * @param seed the seed of the first run and of the search itself
  */
 public record SearchRequest(
     ScenarioFile scenario,
@@ -36,7 +36,7 @@ public record SearchRequest(
   /**
    * What must page. It is read only if a property concerns paging.
    *
-   * @param name of the rules in messages; empty if they are the built-in ones
+   * @param name the name of the rules in messages; empty if they are the built-in ones
    * @param routing the user's configuration, which a page must pass
    * @param grace how long an SLO violation may last without a page
    */

@@ -36,7 +36,7 @@ public final class SystemPlan {
   /**
    * The same file with one fault of the catalogs instead of its timeline, as on a coverage map.
    *
-   * @param system with the profile that applies to it
+   * @param system the system, with the profile that applies to it
    */
   public static ScenarioFile withFault(
       ScenarioFile system, RuleFile rules, Routing routing, String fault, OptionStyle style) {

@@ -128,7 +128,7 @@ public final class TuneJob {
     return run(context, cache, listener, RemoteRuns.NONE);
   }
 
-  /** The same with help from the {@linkplain #worker workers} of other processes. */
+  /** Runs the job with help from the {@linkplain #worker workers} of other processes. */
   public TuneReport run(
       JobContext context, RunCache cache, TuneListener listener, RemoteRuns remote) {
     TimeBudget budget = TimeBudget.startingNow(request.options().timeBudget());
@@ -177,7 +177,7 @@ public final class TuneJob {
     return request;
   }
 
-  /** Empty if the faults are those of the user's timelines. */
+  /** Returns empty if the faults are those of the user's timelines. */
   public Optional<TuningPlan> plan() {
     return setup.plan();
   }
@@ -404,7 +404,7 @@ public final class TuneJob {
     return !batch.isEmpty() && finished.size() == batch.size();
   }
 
-  /** Empty if the tuning must stop. */
+  /** Returns empty if the tuning must stop. */
   private Optional<TrialOutcome> outcome(Tuner tuner, TuningTrial trial, JobObserver observer) {
     observer.stopIfCanceled();
     return isInterrupted(observer)

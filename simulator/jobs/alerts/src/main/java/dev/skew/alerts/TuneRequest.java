@@ -43,7 +43,7 @@ public record TuneRequest(
    * Where a tuning looks for false positives.
    *
    * @param quietSeeds additional seeds that run without a fault
-   * @param policy for settings that are chosen on the history
+   * @param policy the policy for settings that are chosen on the history
    */
   public record NoiseSources(
       Optional<Seeds> quietSeeds, Optional<HistoryRequest> history, SearchPolicy policy) {}

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param routing present to list the notifications too
  * @param profile sets the PromQL mode and the evaluation interval instead of the history's server,
  *     and the external labels that the server does not report
- * @param intervalMillis for groups that set none, instead of the profile's
+ * @param intervalMillis the evaluation interval for groups that set none, instead of the profile's
  */
 public record BacktestRequest(
     Rules rules,

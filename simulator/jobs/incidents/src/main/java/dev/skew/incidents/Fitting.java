@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isRequired whether a step that does not apply to the incident is an error; otherwise it is
  *     skipped
- * @param maxRuns of {@link Step#FIT_METRICS}; 1 only compares
+ * @param maxRuns the most runs of {@link Step#FIT_METRICS}; 1 only compares
  */
 public record Fitting(Set<Step> steps, boolean isRequired, int maxRuns) {
 

@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * @param monitoring reads the team's files for the incident's scenario, on whose model and profile
  *     their meaning depends. It is called at most once.
- * @param seed of every simulation; that of the run if the subject is one
+ * @param seed the seed of every simulation; that of the run if the subject is one
  */
 public record IncidentRequest(
     Subject subject,
@@ -38,7 +38,7 @@ public record IncidentRequest(
     }
   }
 
-  /** With the built-in rules. */
+  /** Creates a request with the built-in rules. */
   public IncidentRequest(Subject subject, Questions questions, long seed) {
     this(subject, questions, TeamMonitoring::builtIn, seed);
   }

@@ -28,7 +28,7 @@ public sealed interface Subject {
       Revision revision)
       implements Subject {
 
-    /** With the recorded times, for a document that is not stored. */
+    /** Creates a subject with the recorded times, for a document that is not stored. */
     public ToDraft(IncidentContent content, Edits edits, Fitting fitting) {
       this(content, edits, fitting, Optional.empty(), Revision.UNSTORED);
     }

@@ -69,8 +69,9 @@ public final class DraftJob {
   }
 
   /**
-   * The same, except that a correction of the request must take effect. One that the project has
-   * stored earlier only raises a question. A canceled draft stops its run, and writes nothing.
+   * Drafts the system, and requires that each correction of the request takes effect. One that the
+   * project has stored earlier only raises a question. A canceled draft stops its run, and writes
+   * nothing.
    *
    * @throws BadInputException also if one has no effect, in which case nothing has been written
    */
@@ -137,7 +138,7 @@ public final class DraftJob {
     return candidates.stream().findFirst();
   }
 
-  /** With the pagers that are known so far. */
+  /** Reads the routing, with the pagers that are known so far. */
   private Optional<Routing> read(Optional<SourceFile> routing) throws BadFileException {
     if (routing.isEmpty()) {
       return Optional.empty();

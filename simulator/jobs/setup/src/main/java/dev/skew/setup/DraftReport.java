@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * A drafted system, with what it assumes.
  *
  * @param read what has been read, such as {@code 2 Compose files, 1 dashboard}
- * @param draft without the user's edits of an earlier draft
+ * @param draft the draft, without the user's edits of an earlier draft
  * @param stated the corrections in effect
  * @param rules the rules of each input file that has any
  * @param routing the team's Alertmanager configuration without credentials, or an assumed one

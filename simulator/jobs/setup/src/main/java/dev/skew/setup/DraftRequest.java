@@ -17,7 +17,8 @@ import java.util.Optional;
  *
  * @param environment the one to read; by default production, or else the nearest to it
  * @param matchers the label matchers that a series of real metrics must satisfy
- * @param corrections in the forms of {@link Corrections}; they follow those stored in the project
+ * @param corrections the corrections, in the forms of {@link Corrections}; they follow those stored
+ *     in the project
  * @param rendering present if helm and kustomize may be run, which is never so for uploads
  * @param project the local directory to write to; without one, nothing is written
  */

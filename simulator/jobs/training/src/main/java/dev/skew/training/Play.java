@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param seed null if the play is still running, or its process was killed
  * @param cause the name of the cause that the seed selected, or else the classes of the faults
  * @param reasons why the result is not gold, and whether the alerts missed the incident
- * @param score as {@link DrillReport} writes it; null unless the play earned a medal or failed
+ * @param score the score, as {@link DrillReport} writes it; null unless the play earned a medal or
+ *     failed
  */
 public record Play(
     String drill,

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Drills that are each played once with each seed.
  *
- * @param drills in the order of their course
+ * @param drills the drills, in the order of their course
  */
 public record PlaySelection(List<CourseDrill> drills, List<Long> seeds) {
 

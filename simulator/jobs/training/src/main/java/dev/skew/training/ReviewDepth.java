@@ -4,6 +4,6 @@ package dev.skew.training;
 public enum ReviewDepth {
   /** One replay, which gives the timeline and the earliest signals. */
   TIMELINE,
-  /** Also one replay without each action, and one play of the reference responder. */
+  /** Adds one replay without each action, and one play of the reference responder. */
   FULL
 }

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 /**
  * The plays of one responder, as a table or JSON.
  *
- * @param total also counts assigned plays that were never started, so that avoiding a drill cannot
- *     raise the share of gold
+ * @param total the number of plays, which includes assigned plays that were never started, so that
+ *     avoiding a drill cannot raise the share of gold
  */
 public record Scoreboard(String responder, int total, List<Play> plays) {
   private static final int MAX_BYTES = 64 << 20;

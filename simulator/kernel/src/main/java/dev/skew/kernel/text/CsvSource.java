@@ -26,7 +26,6 @@ public record CsvSource(List<List<Cell>> records, Optional<Cell> unterminated) {
     return parse(text, ',');
   }
 
-  /** Parses text with the given separator. */
   public static CsvSource parse(String text, char separator) {
     CSVFormat format = FORMAT.builder().setDelimiter(separator).get();
     try {

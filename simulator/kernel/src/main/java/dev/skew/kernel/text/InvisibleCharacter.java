@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * A character that an editor shows as a space or not at all, but that YAML does not treat as white
  * space. Text that is pasted from a web page or a chat often has some.
  *
- * @param line from 1
- * @param column from 1
+ * @param line the line, counted from 1
+ * @param column the column, counted from 1
  * @param isBesideSyntax whether it is in the indentation, or follows punctuation such as a colon
  */
 record InvisibleCharacter(int line, int column, int codePoint, boolean isBesideSyntax) {
@@ -75,7 +75,7 @@ record InvisibleCharacter(int line, int column, int codePoint, boolean isBesideS
     return text.replaceAll(SPACE, " ").replaceAll(ZERO_WIDTH, "");
   }
 
-  /** Such as {@code U+00A0 (no-break space)}. */
+  /** The name of a character, such as {@code U+00A0 (no-break space)}. */
   private static String nameOf(int codePoint) {
     String name = Objects.requireNonNullElse(Character.getName(codePoint), "unassigned");
     return "U+%04X (%s)".formatted(codePoint, name.toLowerCase(Locale.ROOT));

@@ -27,7 +27,7 @@ public final class JsonNumbers {
     return plain(BigDecimal.valueOf(value.doubleValue()).setScale(6, RoundingMode.HALF_UP));
   }
 
-  /** The same, or null unless the value is finite. */
+  /** Rounds to six decimals; null unless the value is finite. */
   public static @Nullable BigDecimal finite(Number value) {
     return Double.isFinite(value.doubleValue()) ? number(value) : null;
   }

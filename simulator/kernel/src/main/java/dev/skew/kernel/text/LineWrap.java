@@ -31,7 +31,7 @@ public final class LineWrap {
    * Breaks at spaces, and leaves a word whole that is longer than a line. Control characters become
    * spaces.
    *
-   * @param indent of all lines but the first
+   * @param indent the indentation of all lines but the first
    */
   public static List<String> lines(String text, int width, int indent) {
     String plain = ControlCharacters.toSpaces(text);

@@ -28,7 +28,7 @@ public final class Opening {
   /**
    * Something to do.
    *
-   * @param command to paste; empty if there is none
+   * @param command the command to paste; empty if there is none
    * @param isFix whether the details of the report describe it, so that it can be abridged
    */
   public record Action(String text, String command, boolean isFix) {

@@ -4,8 +4,8 @@ package dev.skew.kernel.text;
  * An error in a file.
  *
  * @param file the name given to the reader
- * @param line from 1
- * @param column from 1
+ * @param line the line, counted from 1
+ * @param column the column, counted from 1
  * @param path the field's path, such as {@code links.default.loss} or {@code timeline[2].fault};
  *     empty for the whole file
  * @param message describes the error and the expected input

@@ -19,7 +19,7 @@ public final class Problems {
   private int count;
   private String text = "";
 
-  /** By line; null until the first problem. */
+  /** The invisible characters, by line; null until the first problem. */
   private @Nullable Map<Integer, InvisibleCharacter> invisible;
 
   /**
@@ -46,8 +46,8 @@ public final class Problems {
   /**
    * Reports a problem.
    *
-   * @param line from 1
-   * @param column from 1
+   * @param line the line, counted from 1
+   * @param column the column, counted from 1
    */
   public void add(int line, int column, String path, String message) {
     count++;

@@ -9,7 +9,7 @@ import java.util.HexFormat;
 public final class Sha256 {
   private Sha256() {}
 
-  /** In lower case. */
+  /** The digest in lower-case hexadecimal. */
   public static String hex(String text) {
     return HexFormat.of().formatHex(bytes(text));
   }

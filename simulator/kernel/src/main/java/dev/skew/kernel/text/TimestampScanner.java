@@ -112,7 +112,7 @@ final class TimestampScanner {
     return found != null && (found.date().year() > 0 || found.end() == text.length()) && readDate();
   }
 
-  /** As in the output of {@code date}: Tue Mar 5 14:32:00 UTC 2024. */
+  /** Reads a year after the time, as in the output of {@code date}: Tue Mar 5 14:32:00 UTC 2024. */
   private void readTrailingYear() {
     WrittenDate written = date;
     Matcher year = peek(YEAR);

@@ -36,7 +36,7 @@ public final class YamlData {
     return of(YamlValue.detached(node));
   }
 
-  /** The same for a value of a file. */
+  /** The data of a value in a file. */
   public static Object of(YamlValue value) {
     return of(value, List.of());
   }

@@ -50,7 +50,7 @@ public abstract sealed class YamlEntries<T> permits YamlWriter, YamlBlock, YamlF
     return add(key, YamlText.json(text));
   }
 
-  /** The same in single quotes, unless it needs escape sequences. */
+  /** A string in single quotes, unless it needs escape sequences. */
   public T singleQuoted(String key, String text) {
     return add(key, YamlText.quoted(text));
   }

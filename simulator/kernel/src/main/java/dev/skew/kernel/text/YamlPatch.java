@@ -145,7 +145,10 @@ public final class YamlPatch {
         .orElse(collection.end());
   }
 
-  /** Empty if two edits overlap. Those at the same place keep their order, the innermost first. */
+  /**
+   * Returns empty if two edits overlap. Those at the same place keep their order, the innermost
+   * first.
+   */
   private Optional<String> spliced() {
     splices.sort(Comparator.comparingInt(Splice::from));
     StringBuilder result = new StringBuilder();

@@ -73,7 +73,7 @@ public final class YamlText {
     return compact(map, COMPACT_WIDTH);
   }
 
-  /** The same for the items of a list. */
+  /** Writes the items of a list, each in flow style if it fits on its line. */
   public static String compactItems(List<?> items) {
     return compact(items, COMPACT_WIDTH);
   }
@@ -156,7 +156,7 @@ public final class YamlText {
     return value instanceof BigDecimal number ? number.toPlainString() : json(value);
   }
 
-  /** As {@link #block} in flow style, which is also valid JSON. */
+  /** Writes a value in flow style, which is also valid JSON. */
   public static String json(Object value) {
     if (value instanceof Map<?, ?> map) {
       return map.entrySet().stream()

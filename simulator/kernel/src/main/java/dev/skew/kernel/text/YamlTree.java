@@ -54,7 +54,7 @@ public final class YamlTree {
   /**
    * The expected kind of document, for error messages.
    *
-   * @param name with its article: {@code a scenario}
+   * @param name the name, with its article: {@code a scenario}
    * @param needs its minimum content
    */
   public record Kind(String name, String needs) {}

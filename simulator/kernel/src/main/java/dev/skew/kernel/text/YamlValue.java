@@ -227,7 +227,7 @@ public final class YamlValue {
     return collect(false, YamlValue::reject);
   }
 
-  /** As {@link #entries}, but a merge overrides the keys before it, as in go-yaml v2. */
+  /** The {@link #entries}, except that a merge overrides the keys before it, as in go-yaml v2. */
   public Map<String, YamlValue> entriesInMergeOrder() {
     return collect(true, YamlValue::reject);
   }
@@ -321,7 +321,7 @@ public final class YamlValue {
   /**
    * The whole text with an entry added at the start of this map.
    *
-   * @param entry as YAML source on one line
+   * @param entry the entry, as YAML source on one line
    */
   public String withEntry(String entry) {
     return YamlEdit.addFirst(this, entry);
@@ -348,7 +348,7 @@ public final class YamlValue {
   /**
    * Reports a problem inside a scalar.
    *
-   * @param offset in characters from its start
+   * @param offset the offset, in characters from its start
    */
   public void reject(int offset, String message) {
     report(problem(offset, message));

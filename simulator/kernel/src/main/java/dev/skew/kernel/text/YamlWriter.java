@@ -14,7 +14,9 @@ public final class YamlWriter extends YamlEntries<YamlWriter> {
   /** Whether the next entry is the first of a list item. */
   private boolean startsItem;
 
-  /** On one line, without control and format characters, and at most this long. */
+  /**
+   * Puts a text on one line, without control and format characters, and shortens it to the limit.
+   */
   public static String oneLine(String text, int limit) {
     String line =
         SPACES

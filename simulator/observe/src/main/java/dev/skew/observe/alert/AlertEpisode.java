@@ -16,7 +16,7 @@ import java.util.OptionalLong;
  * @param firedAtMillis when it fired; empty if it never did
  * @param endedAtMillis when it resolved or stopped pending; empty if it is still active
  * @param value the series' value at the last transition
- * @param annotations as of the last transition
+ * @param annotations the annotations as of the last transition
  */
 public record AlertEpisode(
     Labels labels,

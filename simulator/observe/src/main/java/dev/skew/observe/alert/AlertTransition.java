@@ -10,7 +10,7 @@ import java.util.Map;
  * @param labels the alert's identity, including {@code alertname}
  * @param activeAtMillis when the alert became active
  * @param value the series' last value
- * @param annotations as of the transition, sorted by name
+ * @param annotations the annotations as of the transition, sorted by name
  */
 public record AlertTransition(
     long atMillis,

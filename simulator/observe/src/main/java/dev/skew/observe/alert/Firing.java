@@ -14,7 +14,7 @@ import java.util.Map;
  * @param activeMillis when its condition became true
  * @param firedMillis when it began to fire, which can be before the observed time
  * @param range the observed part of the firing; it ends with {@link #OPEN} if it outlasts a run
- * @param value of the expression; NaN if it is unknown
+ * @param value the value of the expression; NaN if it is unknown
  */
 public record Firing(
     Labels labels,

@@ -310,7 +310,10 @@ final class GroupReader {
     return duration(fields, key, language == QueryLanguage.METRICSQL);
   }
 
-  /** With {@code allowsDecimals}, also reads {@code 1.5h}, and {@code 30} as seconds. */
+  /**
+   * Reads a duration. With {@code allowsDecimals}, it also reads {@code 1.5h}, and {@code 30} as
+   * seconds.
+   */
   static long duration(Map<String, YamlValue> fields, String key, boolean allowsDecimals) {
     String text = text(fields, key);
     Matcher decimal = DECIMAL_DURATION.matcher(text);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * The rule groups in a plain file or Kubernetes resource.
  *
  * @param body the map that has the key {@code groups}, or that is a single group
- * @param kind of the Kubernetes resource; empty for a plain file, also inside a ConfigMap
+ * @param kind the kind of the Kubernetes resource; empty for a plain file, also inside a ConfigMap
  */
 public record RuleDocument(YamlValue body, String kind) {
   public static final YamlTree.Kind FILE = new YamlTree.Kind("a rule file", "groups");
@@ -64,7 +64,10 @@ public record RuleDocument(YamlValue body, String kind) {
     return found;
   }
 
-  /** The same, or else the groups at any depth, as in the values of a chart or a playbook. */
+  /**
+   * The rule documents that {@link #in} finds, or else the groups at any depth, as in the values of
+   * a chart or a playbook.
+   */
   public static List<RuleDocument> anywhereIn(YamlValue document) {
     List<RuleDocument> found = in(document);
     return found.isEmpty() ? nestedIn(document).toList() : found;

@@ -51,7 +51,7 @@ public final class RuleEngine {
     return transitions;
   }
 
-  /** The same, but passes each transition with its rule to a sink. */
+  /** Evaluates the due groups in order, and passes each transition with its rule to a sink. */
   public void evaluate(long atMillis, TransitionSink sink) {
     for (GroupEvaluator each : groups) {
       if (each.nextMillis() <= atMillis) {

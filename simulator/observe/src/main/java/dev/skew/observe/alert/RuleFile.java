@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * The groups of a file.
  *
- * @param notes on what was ignored or approximated, each starting with the file name
+ * @param notes the notes on what was ignored or approximated, each starting with the file name
  * @param skipped rules that are not in the groups
  */
 public record RuleFile(

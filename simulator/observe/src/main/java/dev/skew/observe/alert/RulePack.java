@@ -42,7 +42,6 @@ public enum RulePack {
     return Stream.of(values()).filter(pack -> pack != AS_PRINTED).toList();
   }
 
-  /** Returns the rules of the default packs. */
   public static List<RuleGroup> standard() {
     return standardPacks().stream().flatMap(pack -> pack.groups().stream()).toList();
   }
@@ -78,7 +77,6 @@ public enum RulePack {
     }
   }
 
-  /** The text of the file. */
   public String text() {
     return text(DIRECTORY);
   }

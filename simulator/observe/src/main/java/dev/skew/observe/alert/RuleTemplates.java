@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * Reads the labels and annotations of one alert. A template that depends on the state of another
  * ruler is harmless in an annotation, but in a label it decides the alert's identity and route.
  *
- * @param isLenient for Grafana, which accepts any text when it loads a rule
+ * @param isLenient true for Grafana, which accepts any text when it loads a rule
  * @param translation is applied to each template before it is parsed
  */
 record RuleTemplates(

@@ -38,7 +38,7 @@ public record Binding(
 
   /** The type of the exported metric. */
   public enum Form {
-    /** Of a histogram signal, its count. */
+    /** A counter; for a histogram signal, its count. */
     COUNTER(List.of("")),
     GAUGE(List.of("")),
     HISTOGRAM(List.of("_bucket", "_sum", "_count")),

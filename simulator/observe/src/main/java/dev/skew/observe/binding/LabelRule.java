@@ -29,7 +29,6 @@ public record LabelRule(String template, List<Mapping> mappings, List<String> al
     return new LabelRule(template, List.of(), List.of());
   }
 
-  /** The variables of its template. */
   public List<String> variables() {
     return VARIABLE.matcher(template).results().map(match -> match.group(1)).toList();
   }

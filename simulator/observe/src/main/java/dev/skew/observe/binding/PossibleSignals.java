@@ -38,7 +38,9 @@ public final class PossibleSignals {
     add(signal, attribute -> columns.get(signal.attributes().indexOf(attribute)));
   }
 
-  /** The same, with the values of each attribute by its name. */
+  /**
+   * Adds every combination of the values of the signal's attributes, which are looked up by name.
+   */
   public void add(Signal signal, Function<String, Collection<String>> valuesOf) {
     List<List<String>> rows = List.of(List.of());
     for (String attribute : signal.attributes()) {

@@ -10,7 +10,10 @@ import java.util.function.Predicate;
  */
 record DashboardDefinition(String name, String title, Scope scope, List<PanelDefinition> panels) {
 
-  /** In the order in which to check them on call. They are read when this class is first used. */
+  /**
+   * The built-in dashboards, in the order in which to check them on call. They are read when this
+   * class is first used.
+   */
   static final List<DashboardDefinition> BUILT_IN =
       List.of(
           DashboardFile.read("truth-health"),

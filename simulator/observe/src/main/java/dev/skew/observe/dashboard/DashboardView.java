@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The contents of a dashboard at one time, ready to render.
  *
- * @param atMillis since the epoch
+ * @param atMillis the time since the epoch
  */
 public record DashboardView(String name, String title, long atMillis, List<Panel> panels) {
 

@@ -63,7 +63,7 @@ public final class Dashboards {
   /**
    * Evaluates a dashboard at the given time.
    *
-   * @param atMillis since the epoch
+   * @param atMillis the time since the epoch
    * @throws IllegalArgumentException if the name is not in {@link #titles}
    */
   public DashboardView view(String name, SeriesSource series, long atMillis) {

@@ -3,7 +3,7 @@ package dev.skew.observe.dashboard;
 /**
  * One number on a panel.
  *
- * @param value in the base unit; NaN if the query returned no data
+ * @param value the value, in the base unit; NaN if the query returned no data
  * @param limits the thresholds behind its severity; {@link Limits#NONE} if it has another source or
  *     none
  * @param query the PromQL that produces it

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * for other inputs.
  *
  * @param isOptional whether it is omitted if it has no rows
- * @param subjects for {@link Type#WINDOWS}, a query for the series that get rows
+ * @param subjects a query for the series that get rows in {@link Type#WINDOWS}
  */
 record PanelDefinition(
     String id,
@@ -123,7 +123,7 @@ record PanelDefinition(
    * A query, and how its values are shown.
    *
    * @param row the {@link NameTemplate} for the row of each series
-   * @param window for {@link Type#WINDOWS}, how much data it needs
+   * @param window how much data it needs, for {@link Type#WINDOWS}
    * @param formerly the text under which earlier releases stored its value; may be empty
    */
   record Query(

@@ -21,7 +21,7 @@ public final class Trend {
    * The results of one run.
    *
    * @param name its display name
-   * @param figures as returned by {@link #figures}
+   * @param figures the figures, as returned by {@link #figures}
    */
   public record Run(String name, Map<String, Double> figures) {}
 
@@ -46,7 +46,7 @@ public final class Trend {
    * with the previous one.
    *
    * @param name one of {@link #DASHBOARDS}
-   * @param runs at least one, oldest first
+   * @param runs the runs, at least one, oldest first
    * @param atMillis the time of the last run, since the epoch
    */
   public static DashboardView of(

@@ -30,7 +30,6 @@ public final class MetricsPage implements MetricSink {
     this.escaping = escaping;
   }
 
-  /** Returns an exporter's current metrics as text. */
   public static String of(Exporter exporter, TextFormat format) {
     MetricsPage page = new MetricsPage(format, NameEscaping.ALLOW_UTF_8);
     exporter.collect(page);

@@ -44,7 +44,6 @@ public final class OpenMetricsDump {
     out.append(TextFormat.OPEN_METRICS.footer());
   }
 
-  /** Returns the sample names of a metric family. */
   private static List<String> sampleNames(Metric metric) {
     String name = metric.name();
     return switch (metric.type()) {

@@ -101,7 +101,10 @@ final class OpenMetricsScanner {
     return series(false);
   }
 
-  /** The same with the spaces that the text format allows, and with {@code __name__} as a label. */
+  /**
+   * Reads a series with the spaces that the text format allows, and with {@code __name__} as a
+   * label.
+   */
   List<String> looseSeries() throws SyntaxException {
     return series(true);
   }

@@ -32,7 +32,7 @@ public final class PartialResponse {
     return reasons;
   }
 
-  /** The same from the whole response. */
+  /** Why data may be missing from a response; empty if it is whole. */
   public static List<String> reasons(JsonNode response) {
     return reasons(response.path(WARNINGS), response.path(IS_PARTIAL));
   }

@@ -16,7 +16,9 @@ public final class SeriesText {
 
   private SeriesText() {}
 
-  /** Empty unless the text is like {@code up{job="a"}} or {@code {__name__="up", job="a"}}. */
+  /**
+   * Returns empty unless the text is like {@code up{job="a"}} or {@code {__name__="up", job="a"}}.
+   */
   public static Optional<Labels> parse(String text) {
     Map<String, String> labels = new TreeMap<>();
     try {

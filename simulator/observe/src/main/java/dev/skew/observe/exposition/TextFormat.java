@@ -23,7 +23,6 @@ public enum TextFormat {
     this.contentType = contentType;
   }
 
-  /** Returns the HTTP content type. */
   public String contentType() {
     return contentType;
   }
@@ -75,7 +74,7 @@ public enum TextFormat {
     return series(name, labels.toMap());
   }
 
-  /** The same for labels whose values may be empty. */
+  /** Formats a series whose label values may be empty. */
   static String series(String name, Map<String, String> labels) {
     boolean isLegacy = Quotes.isLegacyMetricName(name);
     StringJoiner text = new StringJoiner(",", isLegacy ? name + "{" : "{", "}").setEmptyValue(name);

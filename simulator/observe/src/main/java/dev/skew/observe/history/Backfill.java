@@ -215,7 +215,7 @@ final class Backfill {
   private final class Output implements Series {
     private final Labels labels;
 
-    /** By step; the stale marker where the rule returned nothing. */
+    /** The value at each step; the stale marker where the rule returned nothing. */
     private double[] values = {};
 
     /** The number of most recent steps that are known to have a value. */

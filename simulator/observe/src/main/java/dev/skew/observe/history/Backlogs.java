@@ -28,7 +28,7 @@ final class Backlogs {
   private static final int MAX_GAUGES = 6;
 
   /**
-   * @param levels by run, at each slot boundary
+   * @param levels the levels of each run at each slot boundary
    * @param atJoin the level when history ends
    */
   record Gauge(List<double[]> levels, double atJoin, double variation, boolean isQueue) {
@@ -48,7 +48,7 @@ final class Backlogs {
 
   /**
    * @param own the run that equals the real one until they join
-   * @param runs in order of load; the methods take a fractional index into them
+   * @param runs the runs, in order of load; the methods take a fractional index into them
    */
   Backlogs(HealthyRun own, List<HealthyRun> runs) {
     this.gauges = own.backlogsAmong(runs);

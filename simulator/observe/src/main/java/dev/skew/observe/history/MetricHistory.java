@@ -30,7 +30,7 @@ final class MetricHistory {
   private long estimatedBytes = 100;
 
   /**
-   * @param reading from the healthy run with the start time of the real one
+   * @param reading the reading from the healthy run with the start time of the real one
    * @param byLoad the reading from each healthy run that has it, in order of load
    */
   MetricHistory(

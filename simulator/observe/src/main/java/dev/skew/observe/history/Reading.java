@@ -16,11 +16,14 @@ final class Reading {
   private final Labels labels;
   private final double[] bounds;
 
-  /** By snapshot: one value, or the non-cumulative buckets and the sum; null where absent. */
+  /**
+   * The row of each snapshot: one value, or the non-cumulative buckets and the sum; null where
+   * absent.
+   */
   private final double[] @Nullable [] rows;
 
   /**
-   * @param bounds of a histogram's buckets; empty for a sample
+   * @param bounds the bounds of a histogram's buckets; empty for a sample
    */
   Reading(Metric metric, Labels labels, double[] bounds, int snapshots) {
     this.metric = metric;

@@ -47,7 +47,7 @@ final class Resampling {
 
   /**
    * @param own the run that equals the real one until history ends
-   * @param runs in order of load
+   * @param runs the runs, in order of load
    * @param load the load at a time since the epoch
    */
   Resampling(

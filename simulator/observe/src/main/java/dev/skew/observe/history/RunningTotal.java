@@ -31,7 +31,7 @@ final class RunningTotal implements LongToDoubleFunction {
   private int lastUsed;
 
   /**
-   * @param increments by cell
+   * @param increments the increments, by cell
    */
   private RunningTotal(Resampling resampling, double[] increments) {
     double largest = Arrays.stream(increments).max().orElse(0);

@@ -80,7 +80,7 @@ public final class SeriesTail {
   /**
    * Takes the samples of a period. A counter that first appears in it counts as 0 before that.
    *
-   * @param endMillis since the epoch; no sample is later
+   * @param endMillis the end, since the epoch; no sample is later
    * @param lengthMillis a multiple of the scrape interval
    */
   public SeriesTail(

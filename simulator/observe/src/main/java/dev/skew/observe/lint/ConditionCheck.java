@@ -90,7 +90,7 @@ final class ConditionCheck implements RuleLint.Check {
     return filters(expression, context, comparison -> true);
   }
 
-  /** The same, without the comparisons that are always true. */
+  /** Whether an expression filters its series, ignoring the comparisons that are always true. */
   static boolean hasEffectiveCondition(Expr expression, LintContext context) {
     return filters(expression, context, each -> !each.isAlwaysTrue(context.ranges()));
   }

@@ -190,7 +190,6 @@ public final class LintContext {
     return recordingRules.count(metric) > 0 ? KnownMetric.UNKNOWN : knownMetrics.of(metric);
   }
 
-  /** Whether the metric is that of a known exporter. */
   boolean isKnown(String metric) {
     return recordingRules.count(metric) == 0 && KnownMetrics.isReal(metric);
   }

@@ -80,7 +80,7 @@ record PossibleSeries(State state, @Nullable Set<Labels> labels, List<Gap> gaps)
     return new PossibleSeries(state.and(other.state), labels, gapsWith(other)).withLabels(labels);
   }
 
-  /** The series of either. */
+  /** The series that either of the two can have. */
   PossibleSeries union(PossibleSeries other) {
     Set<Labels> both = null;
     if (labels != null && other.labels != null) {

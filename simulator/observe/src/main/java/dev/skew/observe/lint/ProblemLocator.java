@@ -12,7 +12,7 @@ interface ProblemLocator {
   /**
    * Creates a problem at a position; returns null if the field is absent.
    *
-   * @param offset in characters from the start of the field
+   * @param offset the offset, in characters from the start of the field
    */
   @Nullable Problem problem(String field, int offset, String reason);
 

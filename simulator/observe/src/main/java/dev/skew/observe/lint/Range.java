@@ -24,7 +24,7 @@ record Range(double min, double max, String reason, Basis basis, boolean isFlawe
   static final double INFINITY = Double.POSITIVE_INFINITY;
   static final Range ALL = of(-INFINITY, INFINITY, "");
 
-  /** Of an expression that returns no series. */
+  /** The range of an expression that returns no series. */
   static final Range EMPTY = new Range(INFINITY, -INFINITY, "", Basis.OTHER, true);
 
   private static final MathContext SHOWN_DIGITS = new MathContext(5);
@@ -77,7 +77,7 @@ record Range(double min, double max, String reason, Basis basis, boolean isFlawe
     return to(Math.max(0, Math.max(min, -max)), Math.max(max, -min));
   }
 
-  /** Of a sum of one or more of the values. */
+  /** The range of a sum of one or more of the values. */
   Range summed() {
     return to(min >= 0 ? min : -INFINITY, max <= 0 ? max : INFINITY);
   }
@@ -158,7 +158,7 @@ record Range(double min, double max, String reason, Basis basis, boolean isFlawe
         : new Range(min, max, cause.reason, cause.basis, isFlawed || other.isFlawed);
   }
 
-  /** Such as "the top bucket is 10, so the value is between 0 and 10". */
+  /** A phrase such as "the top bucket is 10, so the value is between 0 and 10". */
   String explanation() {
     return (reason.isEmpty() ? "" : reason + ", so ") + "the value is " + limits();
   }

@@ -79,7 +79,10 @@ final class RangeCheck implements RuleLint.Check {
     }
   }
 
-  /** As in {@code count(x) < 1 or absent(x)}. */
+  /**
+   * Whether an alternative covers the absence of the series, as in {@code count(x) < 1 or
+   * absent(x)}.
+   */
   private static boolean isCoveredByAbsence(Rule rule, Binary binary) {
     Comparison comparison = Comparison.of(binary);
     List<Expr> alternatives = ExprTrees.alternatives(rule.expression());

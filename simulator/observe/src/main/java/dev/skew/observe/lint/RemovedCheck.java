@@ -116,7 +116,7 @@ final class RemovedCheck implements RuleLint.Check {
             name -> removal.isReplacedBy(name) || MetricFacts.areSameMetric(name, old.metric()));
   }
 
-  /** Empty unless the metric was only renamed. */
+  /** Returns empty unless the metric was only renamed. */
   private static Optional<Successor> newNameOf(VectorSelector selector, LintContext context) {
     return removalOf(selector, context).flatMap(Removal::directSuccessor);
   }

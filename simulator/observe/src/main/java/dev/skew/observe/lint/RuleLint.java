@@ -106,7 +106,6 @@ public final class RuleLint {
     return found;
   }
 
-  /** Returns the findings of one rule. */
   public static List<Finding> findings(Rule rule, RuleGroup group, long scrapeMillis) {
     return findings(
         CHECKS, rule, group, rule, new LintContext(scrapeMillis, List.of(group), List.of()));

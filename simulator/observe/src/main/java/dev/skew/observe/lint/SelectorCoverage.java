@@ -59,13 +59,19 @@ public final class SelectorCoverage {
     this(groups, series, Map.of());
   }
 
-  /** Also finds ranges that are too short for the scrape interval of their {@code job}. */
+  /**
+   * Creates an analysis that also finds ranges too short for the scrape interval of their {@code
+   * job}.
+   */
   public SelectorCoverage(
       List<RuleGroup> groups, Collection<Labels> series, Map<String, Long> scrapeMillisByJob) {
     this(groups, series, scrapeMillisByJob, Mode.V2, Long.MAX_VALUE);
   }
 
-  /** Also finds offsets longer than the run, and ranges that only Prometheus 3 leaves empty. */
+  /**
+   * Creates an analysis that also finds offsets longer than the run, and ranges that only
+   * Prometheus 3 leaves empty.
+   */
   public SelectorCoverage(
       List<RuleGroup> groups,
       Collection<Labels> series,

@@ -29,7 +29,6 @@ final class Selectors {
 
   private Selectors() {}
 
-  /** Whether all matchers of a label accept a value. */
   static boolean accepts(List<LabelMatcher> matchers, String label, String value) {
     for (LabelMatcher each : matchers) {
       if (each.name().equals(label) && !each.matches(value)) {

@@ -53,7 +53,7 @@ final class StatusCodeCheck implements RuleLint.Check {
                     "select %s, or correct the name and the summary".formatted(status)));
   }
 
-  /** Empty unless all matchers on a status list the codes of errors. */
+  /** Returns an empty list unless all matchers on a status list the codes of errors. */
   private static List<String> selectedStatuses(Expr expression) {
     List<List<String>> lists =
         ExprTrees.walk(expression, VectorSelector.class)

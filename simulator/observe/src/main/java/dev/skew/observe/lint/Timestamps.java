@@ -37,7 +37,7 @@ final class Timestamps {
         && !(bare.children().get(0).withoutParens() instanceof VectorSelector);
   }
 
-  /** NaN if it is not known. */
+  /** Returns NaN if it is not known. */
   private static double fromNow(Expr expression, RangeAnalysis ranges) {
     Expr bare = expression.withoutParens();
     if (bare instanceof Binary binary

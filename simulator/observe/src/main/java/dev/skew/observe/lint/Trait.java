@@ -99,7 +99,9 @@ sealed interface Trait {
    */
   record Successor(String name, Optional<LabelMatcher> matcher, String text) {}
 
-  /** For an entry {@code PREFIX_*}: all metrics of an exporter with that prefix are known. */
+  /**
+   * The trait of an entry {@code PREFIX_*}: all metrics of an exporter with that prefix are known.
+   */
   record CompletePrefix(String exporter) implements Trait {}
 
   /** The metric exists only with a setting that is off by default. */

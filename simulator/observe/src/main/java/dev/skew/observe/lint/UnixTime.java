@@ -36,7 +36,7 @@ record UnixTime(String name, Expr unscaled, double perSecond, boolean isFuture, 
   private static final Pattern FUTURE = Pattern.compile(".*(expir|not_after|next_|deadline).*");
   private static final Pattern MILLIS = Pattern.compile(".*_(ms|millis|milliseconds)");
 
-  /** Empty if nothing suggests that the expression returns a Unix time. */
+  /** Returns empty if nothing suggests that the expression returns a Unix time. */
   static Optional<UnixTime> of(Expr expression, LintContext context) {
     return of(expression, context, MAX_RECORDING_RULES);
   }

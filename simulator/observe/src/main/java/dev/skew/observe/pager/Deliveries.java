@@ -44,12 +44,12 @@ public final class Deliveries {
     return routing;
   }
 
-  /** In time order. */
+  /** The notifications, in time order. */
   public List<Notification> notifications() {
     return log.notifications();
   }
 
-  /** One for each firing, in the order in which they were added. */
+  /** One delivery for each firing, in the order in which they were added. */
   public List<Delivery> list() {
     return firings.stream().map(this::of).toList();
   }

@@ -8,7 +8,7 @@ import java.util.OptionalLong;
 /**
  * What receivers were told of one firing.
  *
- * @param receipts in time order
+ * @param receipts the receipts, in time order
  */
 public record Delivery(Firing firing, List<Receipt> receipts) {
 

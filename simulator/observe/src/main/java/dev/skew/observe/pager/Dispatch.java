@@ -34,7 +34,7 @@ public final class Dispatch {
     this(routing, Downtime.NONE);
   }
 
-  /** For an Alertmanager that sends nothing while it is down. */
+  /** Creates the dispatch for an Alertmanager that sends nothing while it is down. */
   public Dispatch(Routing routing, Downtime downtime) {
     this.routing = routing;
     this.downtime = downtime;

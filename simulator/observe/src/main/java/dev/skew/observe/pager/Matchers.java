@@ -22,7 +22,7 @@ final class Matchers {
   /**
    * Reads the matchers of a map.
    *
-   * @param prefix of the keys: {@code source_}, {@code target_} or empty
+   * @param prefix the prefix of the keys: {@code source_}, {@code target_} or empty
    */
   static List<LabelMatcher> read(Map<String, YamlValue> fields, String prefix) {
     List<LabelMatcher> matchers = new ArrayList<>();

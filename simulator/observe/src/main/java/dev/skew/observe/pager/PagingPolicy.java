@@ -66,7 +66,6 @@ public final class PagingPolicy {
     return isInformational(severity) || WARNING.contains(severity.toLowerCase(Locale.ROOT));
   }
 
-  /** Whether a label states a severity. */
   public static boolean isSeverityLabel(String name) {
     return name.endsWith("severity") || name.equals("priority");
   }

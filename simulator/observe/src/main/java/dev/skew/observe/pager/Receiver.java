@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A named set of integrations, without their addresses and credentials.
  *
- * @param labels by which the API selects receivers; they include {@code name}
+ * @param labels the labels by which the API selects receivers; they include {@code name}
  * @param isPager whether the team says that its urgent alerts are pages, whatever the integration
  */
 public record Receiver(

@@ -39,9 +39,9 @@ public record Route(
    *
    * @param labels the {@code group_by} labels
    * @param isByAll whether to group by all labels, so that each alert has its own group
-   * @param waitMillis from a group's first alert to its first notification
+   * @param waitMillis the time from a group's first alert to its first notification
    * @param intervalMillis between later flushes of the group
-   * @param repeatMillis after which an unchanged notification is repeated
+   * @param repeatMillis the time after which an unchanged notification is repeated
    */
   public record Grouping(
       Set<String> labels,

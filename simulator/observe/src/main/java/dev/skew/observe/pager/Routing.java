@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * The parts of an Alertmanager configuration that decide who is notified.
  *
  * @param root the route that every alert takes
- * @param receivers by name, in the order of the file
+ * @param receivers the receivers, by name, in the order of the file
  * @param notes warnings about the file
  * @param externalLabels the labels that Prometheus adds to the alerts that lack them
  * @param unsent the rules that Prometheus does not load, or whose alerts it does not send
@@ -66,7 +66,7 @@ public record Routing(
     notes = List.copyOf(notes);
   }
 
-  /** Without external labels. */
+  /** Creates a routing without external labels. */
   public Routing(
       Route root,
       List<Inhibition> inhibitions,
@@ -88,7 +88,6 @@ public record Routing(
     return unsent.reasonFor(rule);
   }
 
-  /** The routes that an alert takes. */
   public List<Route> routesOf(Labels alert) {
     return root.routesOf(asSent(alert));
   }
@@ -124,7 +123,7 @@ public record Routing(
     return SHORT_WAIT;
   }
 
-  /** As {@link #prompt}, but only the named alerts page, and all others go to a chat. */
+  /** A {@link #prompt} routing in which only the named alerts page, and all others go to a chat. */
   public static Routing promptOnly(List<String> alerts) {
     String names =
         alerts.stream().map(name -> name.replaceAll("\\W", ".")).collect(Collectors.joining("|"));
@@ -173,12 +172,15 @@ public record Routing(
     return read(name, text).text();
   }
 
-  /** As a configuration file, with placeholders for addresses and credentials. */
+  /** The routing as a configuration file, with placeholders for addresses and credentials. */
   public String text() {
     return UnsentComments.addTo(RoutingWriter.write(this), unsent);
   }
 
-  /** As a file whose receivers have only names, because amtool rejects placeholders in them. */
+  /**
+   * The routing as a file whose receivers have only names, because amtool rejects placeholders in
+   * them.
+   */
   public String withoutIntegrations() {
     Map<String, Receiver> bare = new LinkedHashMap<>(receivers);
     bare.replaceAll((name, receiver) -> new Receiver(name, List.of()));
@@ -227,7 +229,7 @@ public record Routing(
   /**
    * Why each route of an alert does not deliver it; empty if any route does.
    *
-   * @param atMillis since the epoch
+   * @param atMillis the time since the epoch
    * @param firing the alerts that fire at that time
    */
   public List<Undelivered> undelivered(Labels alert, long atMillis, Collection<Labels> firing) {

@@ -10,7 +10,7 @@ import java.util.Optional;
  * A routing with the places of its parts. It is valid only if reading it reported no problem.
  *
  * @param routes indexed by {@link Route#id}
- * @param inhibitions in the order of the routing's
+ * @param inhibitions the place of each inhibition of the routing, in order
  */
 public record RoutingDocument(
     Routing routing,

@@ -192,7 +192,7 @@ final class RoutingFile {
     redacted.throwIfAny();
   }
 
-  /** Empty if the data is invalid or expands beyond the limit. */
+  /** Returns empty if the data is invalid or expands beyond the limit. */
   static Optional<String> decode(String base64) {
     try {
       byte[] bytes = Base64.getDecoder().decode(base64.replaceAll("\\s", ""));

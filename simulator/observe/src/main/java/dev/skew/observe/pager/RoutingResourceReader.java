@@ -30,7 +30,7 @@ final class RoutingResourceReader {
   /** Keeps apart the receivers of several resources. */
   private String prefix = "";
 
-  /** By name; null if time intervals are left out. */
+  /** The time intervals by name; null if time intervals are left out. */
   private @Nullable Map<String, TimeInterval> intervals;
 
   /**

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * Mutes matching alerts for a period.
  *
- * @param fromMillis since the epoch, inclusive
- * @param toMillis since the epoch, exclusive
+ * @param fromMillis the start, since the epoch, inclusive
+ * @param toMillis the end, since the epoch, exclusive
  */
 public record Silence(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
 

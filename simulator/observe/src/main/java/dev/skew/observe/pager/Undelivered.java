@@ -3,7 +3,7 @@ package dev.skew.observe.pager;
 /**
  * Why a receiver is not notified of an alert that is routed to it.
  *
- * @param message for users; names the receiver
+ * @param message a message for users, which names the receiver
  */
 public record Undelivered(Cause cause, String receiver, String message) {
 

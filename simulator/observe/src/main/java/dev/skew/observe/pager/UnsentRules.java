@@ -51,7 +51,10 @@ public record UnsentRules(List<Entry> entries) {
     }
   }
 
-  /** From the closest. Labels outrank the expression, because relabeling decides by them. */
+  /**
+   * How alike two rules are, closest first. Labels outrank the expression, because relabeling
+   * decides by them.
+   */
   private enum Likeness {
     SAME,
     UNREAD,

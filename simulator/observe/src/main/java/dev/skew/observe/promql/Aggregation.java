@@ -22,7 +22,7 @@ final class Aggregation {
   /**
    * The input series of one output series.
    *
-   * @param labels of the output series
+   * @param labels the labels of the output series
    */
   record Group(Labels labels, List<Column> members) {
 

@@ -10,7 +10,7 @@ public final class Durations {
   private static final long HOUR = 60 * MINUTE;
   private static final long DAY = 24 * HOUR;
 
-  /** In the required order; each may appear at most once. */
+  /** The units, in the required order; each may appear at most once. */
   private static final List<Unit> UNITS =
       List.of(
           new Unit("y", 365 * DAY),

@@ -62,7 +62,7 @@ public final class PromqlEngine {
   /**
    * Evaluates an instant query.
    *
-   * @param atMillis since the epoch
+   * @param atMillis the time since the epoch
    * @throws PromqlQueryException if evaluation fails
    */
   public PromqlResult instant(Expr expression, SeriesSource source, long atMillis) {

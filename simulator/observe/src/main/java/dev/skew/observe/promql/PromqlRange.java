@@ -15,7 +15,6 @@ public record PromqlRange(
     this(startMillis, endMillis, stepMillis, LongUnaryOperator.identity());
   }
 
-  /** Returns the number of steps. */
   long steps() {
     return (endMillis - startMillis) / stepMillis + 1;
   }

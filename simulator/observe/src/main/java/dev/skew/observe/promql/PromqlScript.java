@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * A test script in the Prometheus {@code promqltest} language, which loads series, evaluates
  * expressions and checks results.
  *
- * @param name for messages
+ * @param name the script's name, for messages
  */
 public record PromqlScript(String name, Mode mode, List<Command> commands) {
 

@@ -46,7 +46,6 @@ public final class Quotes {
     return Character.isHighSurrogate(text.charAt(text.length() - 1));
   }
 
-  /** Whether a text is valid UTF-8. */
   static boolean isValidUtf8(String text) {
     return text.codePoints().noneMatch(codePoint -> codePoint >= 0xd800 && codePoint < 0xe000);
   }

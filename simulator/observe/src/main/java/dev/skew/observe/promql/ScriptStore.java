@@ -26,8 +26,8 @@ public final class ScriptStore implements SeriesSource {
   /**
    * Adds a series in the notation of Prometheus's tests.
    *
-   * @param labels in selector syntax: {@code up{job="etcd"}}
-   * @param values in expanding notation: {@code 1 2 _ stale 0+10x5}
+   * @param labels the labels, in selector syntax: {@code up{job="etcd"}}
+   * @param values the values, in expanding notation: {@code 1 2 _ stale 0+10x5}
    * @throws IllegalArgumentException for invalid values
    * @throws PromqlParseException for invalid labels
    */

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 /**
  * The alerts of one name after an evaluation, in the syntax of a rule test file.
  *
- * @param firing with their labels and annotations
- * @param samples of {@code ALERTS}, including pending alerts
+ * @param firing the firing alerts, with their labels and annotations
+ * @param samples the samples of {@code ALERTS}, including pending alerts
  */
 public record AlertExpectation(
     String alert, long atMillis, List<String> firing, List<String> samples) {

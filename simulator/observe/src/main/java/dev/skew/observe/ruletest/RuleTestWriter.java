@@ -51,7 +51,7 @@ public final class RuleTestWriter {
   /**
    * Writes a complete test file.
    *
-   * @param groups at least one
+   * @param groups the groups, at least one
    * @param ruleFiles their paths, relative to the test file
    */
   public static void write(

@@ -91,7 +91,7 @@ enum EngineCommand {
 
   /**
    * @param megabytes the limit of the whole process
-   * @param directory for its temporary files
+   * @param directory the directory for its temporary files
    */
   ProcessBuilder builder(int megabytes, Path directory) {
     List<String> command = new ArrayList<>();

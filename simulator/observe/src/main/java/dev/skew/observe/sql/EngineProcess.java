@@ -101,7 +101,7 @@ final class EngineProcess {
     return command.residentMegabytes(pid()) > MAX_IDLE_MEGABYTES || peakMegabytes > megabytes / 2;
   }
 
-  /** Empty once the process has ended. */
+  /** Returns empty once the process has ended. */
   Optional<Duration> cpuTime() {
     return process.isAlive() ? process.info().totalCpuDuration() : Optional.empty();
   }

@@ -98,7 +98,6 @@ final class EngineSession implements AutoCloseable {
     return lastStatement;
   }
 
-  /** The CPU time of all statements. */
   Duration cpuTime() {
     return cpuTime;
   }

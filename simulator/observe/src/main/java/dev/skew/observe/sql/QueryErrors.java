@@ -48,7 +48,6 @@ final class QueryErrors {
         position + describe(error, error.path("exception_message").asText()), error);
   }
 
-  /** Converts a parse error. */
   SqlQueryException ofParseError(JsonNode error, String query) {
     String message = error.path("error_message").asText();
     return new SqlQueryException(

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param rows the maximum rows in a result
  * @param seconds the timeout
- * @param memoryMegabytes for the tables and the query together
+ * @param memoryMegabytes the memory for the tables and the query together
  * @param maxWait how long a query waits while all SQL processes are busy
  */
 public record SqlLimits(int rows, int seconds, int memoryMegabytes, Duration maxWait) {

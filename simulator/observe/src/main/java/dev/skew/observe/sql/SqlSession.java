@@ -47,7 +47,6 @@ public final class SqlSession implements AutoCloseable {
     }
   }
 
-  /** Returns the text of a tree. */
   public String print(JsonNode tree) throws SqlQueryException {
     String document = "{\"error\":false,\"statements\":[" + tree + "]}";
     return String.valueOf(

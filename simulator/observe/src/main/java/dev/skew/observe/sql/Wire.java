@@ -31,16 +31,16 @@ final class Wire {
     APPEND,
     /** A statement, its values and a row limit. Replies with column names, types and rows. */
     QUERY,
-    /** As {@link #QUERY}, but replies with the number of rows written. */
+    /** Runs a query as {@link #QUERY} does, but replies with the number of rows written. */
     COPY,
     CLOSE
   }
 
   enum Reply {
     OK,
-    /** With DuckDB's error message. */
+    /** A failure, with DuckDB's error message. */
     FAILED,
-    /** With a message for the user. */
+    /** A rejection of values, with a message for the user. */
     WRONG_VALUES,
     TOO_LARGE
   }

@@ -17,7 +17,7 @@ public interface RowSink {
   /**
    * Writes a timestamp.
    *
-   * @param epochNanos since the Unix epoch
+   * @param epochNanos the time since the Unix epoch
    */
   RowSink time(long epochNanos);
 

@@ -32,7 +32,7 @@ public final class SiteTables {
   private Predicate<NodeId> isMonitored = node -> true;
 
   /**
-   * @param machines by node index
+   * @param machines the machines, by node index
    */
   public SiteTables(SiteClocks clocks, List<Machine> machines) {
     this.clocks = clocks;
@@ -48,7 +48,7 @@ public final class SiteTables {
     return clocks;
   }
 
-  /** By node index. */
+  /** The machines, by node index. */
   public List<Machine> machines() {
     return machines;
   }
@@ -98,7 +98,6 @@ public final class SiteTables {
     return all;
   }
 
-  /** Returns snapshots of all tables. */
   public List<Table> copies() {
     return tables().stream().map(RowStore::copyOf).toList();
   }
@@ -113,7 +112,10 @@ public final class SiteTables {
     return clients(invocation -> layer, hasOwnLog);
   }
 
-  /** The same for a system with several names, such as its entry services. */
+  /**
+   * Returns an observer that logs the client requests to a system with several names, such as its
+   * entry services.
+   */
   public HistoryObserver clients(Function<Invocation, String> layerOf, boolean hasOwnLog) {
     return new ClientAgent(layerOf, clocks, requests, writes, hasOwnLog);
   }

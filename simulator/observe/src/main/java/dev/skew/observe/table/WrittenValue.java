@@ -7,13 +7,13 @@ import java.util.List;
 /**
  * The key and value hash of a write.
  *
- * @param hash of the value, or {@link #DELETED}
+ * @param hash the hash of the value, or {@link #DELETED}
  */
 public record WrittenValue(String key, long hash) {
 
   static final long DELETED = 0;
 
-  /** One for each key that the operation may change. */
+  /** One value for each key that the operation may change. */
   static List<WrittenValue> of(Operation operation) {
     if (operation instanceof Operation.Put put) {
       return List.of(new WrittenValue(put.key(), Hashing.of(put.value())));

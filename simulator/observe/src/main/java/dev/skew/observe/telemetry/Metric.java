@@ -57,7 +57,6 @@ public record Metric(String name, Type type, String help, Optional<TimeValue> ti
     return new Metric(name, Type.UNTYPED, help);
   }
 
-  /** The names of its series. */
   public List<String> sampleNames() {
     return type == Type.HISTOGRAM
         ? List.of(name + "_bucket", name + "_sum", name + "_count")

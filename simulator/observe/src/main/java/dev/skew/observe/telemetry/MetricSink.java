@@ -13,7 +13,7 @@ public interface MetricSink {
   /**
    * One sample of a counter, a gauge or an untyped metric.
    *
-   * @param labels without the metric's name, the job and the instance
+   * @param labels the labels, without the metric's name, the job and the instance
    */
   void sample(Metric metric, Labels labels, double value);
 
@@ -22,7 +22,7 @@ public interface MetricSink {
    *
    * @param upperBounds the ascending bucket bounds, excluding {@code +Inf}
    * @param counts the non-cumulative count of each bucket; one more than the bounds
-   * @param sum of all observations, in the metric's unit
+   * @param sum the sum of all observations, in the metric's unit
    */
   void histogram(Metric metric, Labels labels, double[] upperBounds, long[] counts, double sum);
 }

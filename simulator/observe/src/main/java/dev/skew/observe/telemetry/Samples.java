@@ -109,7 +109,10 @@ public final class Samples {
     return countPastUpTo(atMillis) + (index >= 0 ? index + 1 : -index - 1);
   }
 
-  /** The same, but faster if the result is at or shortly after a known lower bound. */
+  /**
+   * Counts the samples at or before a time, quickly if the result is at or shortly after a known
+   * lower bound.
+   */
   public int countUpTo(long atMillis, int atLeast) {
     int count = atLeast < pastSize ? Math.max(atLeast, countPastUpTo(atMillis)) : atLeast;
     while (count >= pastSize && count < size() && millis[count - pastSize] <= atMillis) {

@@ -13,7 +13,7 @@ final class ScrapeCacheEntry {
   private final @Nullable StoredSeries[] series;
 
   /**
-   * @param bounds of a histogram's buckets; empty for a sample
+   * @param bounds the bounds of a histogram's buckets; empty for a sample
    * @param series one, or those of the buckets, the sum and the count; null where relabeling drops
    *     one
    */

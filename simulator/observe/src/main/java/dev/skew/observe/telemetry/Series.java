@@ -8,8 +8,8 @@ public interface Series {
   /**
    * Appends the samples in a time range, in time order.
    *
-   * @param fromMillis since the epoch, inclusive
-   * @param toMillis since the epoch, inclusive
+   * @param fromMillis the start, since the epoch, inclusive
+   * @param toMillis the end, since the epoch, inclusive
    */
   void read(long fromMillis, long toMillis, Samples into);
 }

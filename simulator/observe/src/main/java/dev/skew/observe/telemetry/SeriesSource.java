@@ -10,13 +10,13 @@ public interface SeriesSource {
    * Returns the series that satisfy all matchers and may have samples in a time range, sorted by
    * labels.
    *
-   * @param fromMillis since the epoch, inclusive
-   * @param toMillis since the epoch, inclusive
+   * @param fromMillis the start, since the epoch, inclusive
+   * @param toMillis the end, since the epoch, inclusive
    */
   List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis);
 
   /**
-   * The same for a query, which reads the samples next.
+   * Selects the series for a query, which reads their samples next.
    *
    * @param isTimeUp polled by a source that computes its samples; aborts the query if true
    */

@@ -98,7 +98,6 @@ final class StoredSeries implements Series {
     }
   }
 
-  /** Adds the size of this series to the total. */
   void addSizeTo(StoreSize.Accumulator size) {
     full.forEach(size::add);
     size.addOpen(open.chunk());

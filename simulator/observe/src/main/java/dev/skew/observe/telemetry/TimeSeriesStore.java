@@ -64,7 +64,7 @@ public final class TimeSeriesStore implements SeriesSource {
   /**
    * Adds a sample to the series of these labels.
    *
-   * @param atMillis since the epoch
+   * @param atMillis the time since the epoch
    * @throws IllegalArgumentException when it is not later than the last one of the series
    */
   public void add(Labels labels, long atMillis, double value) {

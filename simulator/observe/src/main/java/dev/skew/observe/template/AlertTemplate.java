@@ -51,7 +51,6 @@ public final class AlertTemplate {
     return parse(alert, text.contains("{{") ? "{{ " + Quotes.quote(text) + " }}" : text);
   }
 
-  /** Returns the source text. */
   public String text() {
     return text;
   }

@@ -38,7 +38,7 @@ sealed interface Node {
   /**
    * A source position and the text there, for error messages.
    *
-   * @param offset in characters from the start
+   * @param offset the offset, in characters from the start
    */
   record Location(int offset, String text) {}
 

@@ -5,8 +5,9 @@ import dev.skew.observe.telemetry.Labels;
 /**
  * The data about an alert that a template can use.
  *
- * @param labels of the expression's series, with its name and without the labels that the rule adds
- * @param value of that series
+ * @param labels the labels of the expression's series, with its name and without the labels that
+ *     the rule adds
+ * @param value the value of that series
  * @param atMillis the evaluation time, since the epoch
  * @param server the server that evaluates the rule
  */

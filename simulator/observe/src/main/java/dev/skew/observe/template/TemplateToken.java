@@ -4,7 +4,7 @@ package dev.skew.observe.template;
  * A token of a template.
  *
  * @param text the source text, after trimming if it is between actions
- * @param offset in characters from the start
+ * @param offset the offset, in characters from the start
  * @param followsSpace whether whitespace precedes it, which ends a field chain
  */
 record TemplateToken(Kind kind, String text, int offset, boolean followsSpace) {

@@ -30,7 +30,7 @@ public record RequestTrace(String id, List<TraceSpan> spans) {
           .thenComparingLong(RequestTrace::errors)
           .thenComparingLong(each -> each.root().span().durationNanos());
 
-  /** Empty while the first request has no response. */
+  /** Returns empty while the first request has no response. */
   static Optional<RequestTrace> of(Span.Context root) {
     return root.served().stream()
         .map(
@@ -56,7 +56,7 @@ public record RequestTrace(String id, List<TraceSpan> spans) {
     }
   }
 
-  /** In the order of their start. */
+  /** The calls that a request has made, in the order of their start. */
   static List<Span> callsOf(Span received) {
     List<Span> calls = new ArrayList<>();
     Set<Span.Trail> seen = Collections.newSetFromMap(new IdentityHashMap<>()); // never iterated

@@ -97,7 +97,6 @@ public final class AdoptedAlert {
     return entry.isOwn() ? Basis.DECLARED : Basis.KNOWN;
   }
 
-  /** The assumed bindings that it reads. */
   public List<AssumedBinding> assumed() {
     return entries()
         .filter(MetricSettings.Entry::isAssumed)

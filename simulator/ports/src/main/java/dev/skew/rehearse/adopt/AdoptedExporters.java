@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * The separate exporters that rules reveal. A rule that reads {@code redis_up} shows that an
  * exporter is scraped in place of the system's only service with {@code redis} in its name.
  *
- * @param upMetrics by service
+ * @param upMetrics the {@code up} metrics, by service
  */
 record AdoptedExporters(Map<String, String> upMetrics) {
   static final AdoptedExporters NONE = new AdoptedExporters(Map.of());

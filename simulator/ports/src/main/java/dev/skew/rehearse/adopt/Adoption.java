@@ -67,7 +67,7 @@ public final class Adoption {
     return onSystem(groups, earlier, system, adopts, SystemSeries::byTarget);
   }
 
-  /** The same with another way to list the series of the system. */
+  /** Matches the rules against a team's own system, whose series the given lister provides. */
   public static Adoption onSystem(
       List<RuleGroup> groups,
       List<RuleGroup> earlier,
@@ -308,7 +308,7 @@ public final class Adoption {
     return shared.known().profile();
   }
 
-  /** In the order of the rules. */
+  /** The alerts, in the order of the rules. */
   public List<AdoptedAlert> alerts() {
     return Collections.unmodifiableList(alerts);
   }

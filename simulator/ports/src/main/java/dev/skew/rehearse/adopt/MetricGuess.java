@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 /**
  * The signal that the name of a team's own metric suggests, by the table {@code metric-names.txt}.
  *
- * @param name without the suffixes of a histogram
+ * @param name the name, without the suffixes of a histogram
  * @param where the attributes that its series must have, such as a status of 5xx
  * @param meaning a phrase for the user who reviews it
  */
@@ -47,7 +47,7 @@ public record MetricGuess(
           .toList();
 
   /**
-   * Empty if the meaning is unclear, or the name belongs to a known exporter.
+   * Returns empty if the meaning is unclear, or the name belongs to a known exporter.
    *
    * @param sample the name of a series, such as {@code latency_seconds_bucket}
    */

@@ -25,7 +25,7 @@ final class NamedExamples {
    * What all alerts of an adoption share.
    *
    * @param metrics the names to suggest for an unknown one
-   * @param assumed by metric
+   * @param assumed the assumed bindings, by metric
    * @param versions gives the adopted versions of the exporters of some metrics
    */
   record Shared(

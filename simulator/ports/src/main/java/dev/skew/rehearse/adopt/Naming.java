@@ -45,7 +45,7 @@ record Naming(List<Step> steps) {
     steps = List.copyOf(steps);
   }
 
-  /** With the steps that do not contradict its own, in an order that does not depend on either. */
+  /** Adds the steps that do not contradict its own, in an order that does not depend on either. */
   Naming with(Collection<Step> more) {
     Map<List<Object>, Step> all = new LinkedHashMap<>();
     Stream.concat(steps.stream(), more.stream()).forEach(each -> all.putIfAbsent(each.key(), each));
@@ -59,7 +59,6 @@ record Naming(List<Step> steps) {
             .toList());
   }
 
-  /** Whether it may change a label. */
   boolean changes(String label) {
     return steps.stream()
         .anyMatch(each -> label.equals(each.label) || label.equals("exported_" + each.label));

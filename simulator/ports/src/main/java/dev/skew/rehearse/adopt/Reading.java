@@ -14,7 +14,7 @@ import java.util.Set;
  * @param isOfApplication whether only the services of the system or of the planned application have
  *     them
  * @param signal empty unless the metric is bound to one
- * @param series as exported, before any renaming
+ * @param series the series, as exported, before any renaming
  * @param services the services whose targets export the series, in order
  */
 public record Reading(

@@ -83,7 +83,7 @@ public final class RuleView {
         .toList();
   }
 
-  /** Of the series of a run, those that its rules may read, under its names. */
+  /** The series of a run that its rules may read, under its names. */
   public List<Labels> labels(List<Labels> series, ScrapedTarget.Index run) {
     return naming.steps().isEmpty()
         ? series

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * A metric whose signal a user has named. The rules show its type, labels and buckets.
  *
- * @param metric without the suffixes of a histogram
- * @param where at most one attribute that its series must have
+ * @param metric the metric, without the suffixes of a histogram
+ * @param where the attribute, if any, that its series must have
  */
 public record StatedBinding(String metric, Signal signal, Map<String, String> where) {
 

@@ -37,7 +37,7 @@ record WantedValue(List<LabelMatcher> matchers) {
     return matchers.stream().filter(each -> !each.isNegated()).toList();
   }
 
-  /** Also excludes the values that an expression matches. */
+  /** A copy that also excludes the values that an expression matches. */
   WantedValue without(String label, String regex) {
     LabelMatcher excluded = LabelMatcher.of(LabelMatcher.Kind.NO_MATCH, label, regex);
     return new WantedValue(Stream.concat(matchers.stream(), Stream.of(excluded)).toList());

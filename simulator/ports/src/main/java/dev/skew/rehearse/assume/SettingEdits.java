@@ -82,7 +82,7 @@ public final class SettingEdits {
     return this;
   }
 
-  /** The same, except that it returns the values whose settings the scenario lacks. */
+  /** States values in order, and returns those whose settings the scenario lacks. */
   public List<SettingValue> stateFitting(List<SettingValue> values) {
     // The pools decide which calls have a wait.
     Map<SettingName, String> pools =

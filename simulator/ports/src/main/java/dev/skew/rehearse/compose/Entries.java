@@ -22,7 +22,10 @@ public final class Entries {
     return map;
   }
 
-  /** The same, but null instead of an empty map, so that its own key is left out. */
+  /**
+   * A map of alternating keys and values; null instead of an empty map, so that its own key is left
+   * out.
+   */
   public static @Nullable Map<String, Object> ifAny(@Nullable Object... pairs) {
     Map<String, Object> map = of(pairs);
     return map.isEmpty() ? null : map;

@@ -41,7 +41,6 @@ public final class Handbook {
    */
   public record Page(String name, String title, String markdown) {}
 
-  /** Reads all pages. */
   public static Handbook read() {
     return new Handbook();
   }

@@ -77,7 +77,8 @@ public record Component(
    *
    * @param cores the CPUs that it can use before it is throttled or scaled
    * @param probePaths the paths of its health checks, starting with that of its readiness
-   * @param mostReplicas with those that an autoscaler and a rollout can add; 0 if it is unknown
+   * @param mostReplicas the most replicas, with those that an autoscaler and a rollout can add; 0
+   *     if it is unknown
    */
   public record Container(double cores, List<String> probePaths, int mostReplicas) {
     public Container(double cores, List<String> probePaths) {

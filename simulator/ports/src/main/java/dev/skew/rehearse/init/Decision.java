@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * One thing that a question asks about, with the answers that are ready to be applied.
  *
- * @param subject as a correction names it, such as {@code web} or {@code web:stock}
+ * @param subject the subject, as a correction names it, such as {@code web} or {@code web:stock}
  * @param prompt a question that can be read on its own
  */
 public record Decision(Kind kind, String subject, String prompt, List<Choice> choices) {

@@ -32,7 +32,7 @@ public interface InitSupport extends Plugin {
   /**
    * The servers that represent the instances of its products.
    *
-   * @param instances by the title of the product
+   * @param instances the instances, by the title of the product
    */
   default Servers servers(Map<String, Integer> instances) {
     return new Servers(
@@ -42,15 +42,15 @@ public interface InitSupport extends Plugin {
   /**
    * The setting that limits the connections of clients.
    *
-   * @param name in the configuration of the real product
+   * @param name the name in the configuration of the real product
    * @param key its path in a scenario
    */
   record ConnectionLimit(String name, int usual, List<String> key) {}
 
   /**
-   * Empty if it has none.
+   * Returns empty if it has none.
    *
-   * @param instances by the title of the product
+   * @param instances the instances, by the title of the product
    */
   default Optional<ConnectionLimit> connectionLimit(Map<String, Integer> instances) {
     return Optional.empty();

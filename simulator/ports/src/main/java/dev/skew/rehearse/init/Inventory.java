@@ -41,7 +41,7 @@ public final class Inventory {
       return new Route(host, path, backend, namespace, hasTls, name, controller, Optional.of(line));
     }
 
-    /** For the rule of a Traefik router. */
+    /** Reads the rule of a Traefik router. */
     public static Route ofTraefik(String rule, String backend, String namespace, boolean hasTls) {
       return new Route(first(HOST, rule), first(PATH, rule), backend, namespace, hasTls);
     }
@@ -102,7 +102,6 @@ public final class Inventory {
     add(same.map(old -> old.with(component)).orElse(component));
   }
 
-  /** Replaces the settings of each component. */
   public void replaceSettings(Function<Component, List<Setting>> settings) {
     reset(components.stream().map(each -> each.withSettings(settings.apply(each))).toList());
   }

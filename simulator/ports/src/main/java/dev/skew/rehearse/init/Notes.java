@@ -40,7 +40,7 @@ public final class Notes {
     ask(weight, topic, remedy, List.of(), items);
   }
 
-  /** The same, with the ready answers for these items. */
+  /** Asks the user to confirm something, and offers ready answers for these items. */
   public void ask(int weight, String topic, String remedy, Decision decision, String... items) {
     ask(weight, topic, remedy, List.of(decision), items);
   }

@@ -36,12 +36,12 @@ public interface Platform {
   /**
    * Lays out some of the components that it has described.
    *
-   * @param namespace for the objects that name none; can be empty
+   * @param namespace the namespace for the objects that name none; can be empty
    */
   Layout layOut(List<Hosted> workloads, String namespace, Notes notes);
 
   /**
-   * The same for nodes that take some zones in turn.
+   * Lays out components on nodes that take some zones in turn.
    *
    * @param zones empty for a single one
    */

@@ -8,7 +8,7 @@ import java.util.Optional;
  * @param key the name of the variable, or a description of the place
  * @param bundle the set of variables from which it was imported as a whole; otherwise empty
  * @param source where the inputs state the value
- * @param path for a file, where the container has it; otherwise empty
+ * @param path where the container has the file; empty if it is not a file
  */
 public record Setting(
     String key,

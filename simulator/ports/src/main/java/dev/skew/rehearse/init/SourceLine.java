@@ -5,7 +5,7 @@ import dev.skew.kernel.text.YamlValue;
 /**
  * Where a user's files state something.
  *
- * @param line from 1; 0 if only the file is known
+ * @param line the line, counted from 1; 0 if only the file is known
  */
 public record SourceLine(String file, int line) {
   /** The line of a value's key. */

@@ -103,7 +103,8 @@ public final class Checklists {
   }
 
   /**
-   * @param completed by name, so that each linked runbook is evaluated once, also in a cycle
+   * @param completed the results so far, by name, so that each linked runbook is evaluated once,
+   *     also in a cycle
    */
   private Optional<Checklist> of(String name, Map<String, Boolean> completed) {
     return runbooks.stream()

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param alerts the names of the alerts that refer to it
  * @param contact the expert to consult; may be empty
  * @param escalation the contact to page if that does not help; may be empty
- * @param steps in order; empty if it is a document
+ * @param steps the steps, in order; empty if it is a document
  * @param markdown the text of a document; empty for a checklist
  */
 public record Runbook(
@@ -44,10 +44,7 @@ public record Runbook(
     return new RunbookReader(file, commandValidator, /* isStrict= */ false).read(text);
   }
 
-  /**
-   * Also reports a step that depends on its own choice. {@link #read} accepts that, because stored
-   * runbooks may have one.
-   */
+  /** Validates a runbook file, and also reports a step that depends on its own choice. */
   public static void check(
       String file, String text, Function<String, Optional<String>> commandValidator)
       throws BadFileException {

@@ -17,7 +17,7 @@ import java.util.function.UnaryOperator;
 /** The built-in runbooks. */
 public final class RunbookPack {
 
-  /** By directory; loaded on first use because parsing is slow. */
+  /** The built-in runbooks, by directory; loaded on first use because parsing is slow. */
   private static final Map<String, List<Runbook>> BUILT_IN = new ConcurrentHashMap<>();
 
   private RunbookPack() {}

@@ -58,7 +58,7 @@ final class RunbookProgress {
     this.ticks = ticks.subList(started + 1, ticks.size());
   }
 
-  /** As in frozen models, where opening another runbook completes a step. */
+  /** The items as in frozen models, where opening another runbook completes a step. */
   List<Item> items() {
     List<Item> items = evaluate();
     markNext(items, Set.of());

@@ -5,7 +5,7 @@ import java.util.Locale;
 /**
  * The text of a {@code typed} condition was part of a shell line. The line itself is not kept.
  *
- * @param text in lower case, with single spaces
+ * @param text the text, in lower case, with single spaces
  */
 public record TypedText(String text, long atNanos) {
 

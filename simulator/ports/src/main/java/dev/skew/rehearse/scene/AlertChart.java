@@ -60,7 +60,10 @@ public record AlertChart(Expr measured, Optional<Threshold> threshold) {
         : Stream.of(expression);
   }
 
-  /** As in {@code max without (instance) (x > 1)}, which fires exactly when its operand would. */
+  /**
+   * Whether an aggregation only merges alerts, as in {@code max without (instance) (x > 1)}, which
+   * fires exactly when its operand would.
+   */
   private static boolean mergesAlerts(Expr.Aggregate aggregate) {
     return aggregate.operator() == AggregateOperator.MAX
         || aggregate.operator() == AggregateOperator.MIN;

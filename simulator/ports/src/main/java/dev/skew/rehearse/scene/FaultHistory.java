@@ -21,7 +21,7 @@ public final class FaultHistory implements TraceListener {
    * The period in which a fault was active.
    *
    * @param entry the timeline entry or command ID
-   * @param command in the fault grammar
+   * @param command the command, in the fault grammar
    * @param toNanos empty until the fault is cleared
    */
   public record FaultPeriod(
@@ -54,7 +54,7 @@ public final class FaultHistory implements TraceListener {
     }
   }
 
-  /** In order of start time. */
+  /** The periods, in order of start time. */
   public List<FaultPeriod> periods() {
     return List.copyOf(periods);
   }

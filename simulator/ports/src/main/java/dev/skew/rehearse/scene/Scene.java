@@ -10,7 +10,7 @@ import java.util.List;
  * A snapshot of all servers of a cluster.
  *
  * @param atNanos virtual time
- * @param nodes in topology order, without clients
+ * @param nodes the nodes, in topology order, without clients
  */
 public record Scene(long atNanos, List<SceneNode> nodes, TrafficGraph traffic) {
 

@@ -70,7 +70,7 @@ public record SceneNode(
         || (consensus != null && consensus.role().equals("leader"));
   }
 
-  /** Without what a server that does not answer cannot report, such as why it does not. */
+  /** The node without what a server that does not answer cannot report, such as why it does not. */
   SceneNode asMonitored() {
     if (isRunning()) {
       return this;

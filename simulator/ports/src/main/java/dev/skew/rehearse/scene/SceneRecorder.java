@@ -62,7 +62,6 @@ public final class SceneRecorder implements Onlooker {
     nextNanos = (atNanos / stepNanos + 1) * stepNanos;
   }
 
-  /** The current state. */
   public Scene now() {
     return Scene.of(premises, traffic.graph());
   }

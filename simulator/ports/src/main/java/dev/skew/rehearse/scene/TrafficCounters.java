@@ -21,7 +21,7 @@ public interface TrafficCounters {
       nodes = List.copyOf(nodes);
     }
 
-    /** One with an instance on each machine. */
+    /** Creates a component with an instance on each machine. */
     public Component(String name, String kind, List<NodeId> nodes) {
       this(name, kind, nodes, Optional.empty());
     }

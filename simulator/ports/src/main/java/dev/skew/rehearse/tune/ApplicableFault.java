@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * A fault of a catalog, aimed at one component of a system.
  *
- * @param fault with a name and a family that include the component
+ * @param fault the fault, with a name and a family that include the component
  * @param entry the entry of the catalog, whose texts still have their variables
  */
 public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTarget target) {

@@ -24,7 +24,7 @@ final class CauseTargets {
 
   private CauseTargets() {}
 
-  /** With the targets of planned faults. */
+  /** The targets of a system, including those of planned faults. */
   static List<IncidentTarget> of(Scenario system) {
     List<IncidentTarget> further = new ArrayList<>(DistributedTargets.of(system));
     for (MachineGroup group : MachineGroup.allIn(system)) {

@@ -32,7 +32,7 @@ public final class Causes {
       Stream.concat(ApplicableFaults.entriesOfPlans(), DistributedTargets.CATALOG.stream())
           .toList();
 
-  /** By kind of target or by variable, what a system without it lacks. Never iterated. */
+  /** What a system lacks if it has no such target or variable. Never iterated. */
   private static final Map<String, String> LACKS =
       BundledText.lines(Causes.class, "lacks.txt").stream()
           .map(line -> line.split(" = ", 2))

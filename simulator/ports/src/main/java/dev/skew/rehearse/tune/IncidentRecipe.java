@@ -7,7 +7,8 @@ import java.util.List;
  * value of the target.
  *
  * @param on the kind of {@link IncidentTarget} that it hits
- * @param command by default that of the plan, in which the target replaces the values of flags
+ * @param command the command; by default that of the plan, in which the target replaces the values
+ *     of flags
  * @param story what happened, for the debrief
  * @param check lines of the on-call shell that show the cause
  * @param repair lines of the on-call shell that end it
@@ -25,7 +26,10 @@ public record IncidentRecipe(
     return new IncidentRecipe(on, target.aim(command), story, check, repair).expanded(target);
   }
 
-  /** The same for a command that has variables instead of the names of a built-in system. */
+  /**
+   * The recipe with the names of a target, for a command that has variables instead of the names of
+   * a built-in system.
+   */
   IncidentRecipe expanded(IncidentTarget target) {
     return new IncidentRecipe(
         on,

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /**
  * The machines of one service, data store or cluster.
  *
- * @param names at least one, such as {@code web-0}
+ * @param names the names, at least one, such as {@code web-0}
  */
 record MachineGroup(Scenario scenario, SystemSchema system, List<String> names) {
 

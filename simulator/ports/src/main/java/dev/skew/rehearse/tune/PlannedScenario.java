@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param topology the scenario sections that define the cluster and its load
  * @param timing the timing of its longest fault
- * @param faultMillis by name, the length of the faults that are shorter
+ * @param faultMillis the length of the faults that are shorter, by name
  * @param description what a reader must know about its load; may be empty
  */
 public record PlannedScenario(
@@ -121,7 +121,6 @@ public record PlannedScenario(
     }
   }
 
-  /** The scenario file. */
   public String text() {
     YamlWriter yaml = new YamlWriter();
     if (faults.size() > 1) {

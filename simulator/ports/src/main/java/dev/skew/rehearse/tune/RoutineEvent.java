@@ -29,7 +29,10 @@ public enum RoutineEvent implements Keyword {
     return perWeek(label(), defaultPerWeek, scenario, overrides);
   }
 
-  /** The same for any event, including those of the catalogs. */
+  /**
+   * The weekly rate of any event, including those of the catalogs: the override, or else the
+   * scenario's, or else the usual one.
+   */
   public static double perWeek(
       String event, double usual, Scenario scenario, Map<String, Double> overrides) {
     return overrides.getOrDefault(event, scenario.baseline().getOrDefault(event, usual));

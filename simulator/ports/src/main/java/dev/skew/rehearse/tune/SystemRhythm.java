@@ -24,8 +24,9 @@ import java.util.OptionalLong;
  * @param startupMillis until the system serves its usual load; empty if that takes many minutes
  * @param reactionMillis the longest time that can pass before it reacts to a fault, as when a
  *     cached entry expires
- * @param scrapeCycleMillis after which the scrapes of all targets repeat
- * @param jobCycleMillis after which its frequent scheduled jobs repeat too; 0 if it has none
+ * @param scrapeCycleMillis the period after which the scrapes of all targets repeat
+ * @param jobCycleMillis the period after which its frequent scheduled jobs repeat too; 0 if it has
+ *     none
  */
 public record SystemRhythm(
     OptionalLong startupMillis, long reactionMillis, long scrapeCycleMillis, long jobCycleMillis) {
@@ -51,7 +52,7 @@ public record SystemRhythm(
   /**
    * Reads the times from the settings of a system.
    *
-   * @param system with the workloads that run
+   * @param system the system, with the workloads that run
    * @param faults the faults that apply to it, which name its jobs
    */
   public static SystemRhythm of(Scenario system, List<ApplicableFault> faults) {

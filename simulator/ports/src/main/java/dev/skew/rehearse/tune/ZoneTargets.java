@@ -37,7 +37,7 @@ final class ZoneTargets {
             .toList();
   }
 
-  /** Empty if there is only one zone. */
+  /** Returns an empty list if there is only one zone. */
   List<IncidentTarget> all() {
     List<String> zones = zonesOf(machines);
     if (zones.size() < 2) {

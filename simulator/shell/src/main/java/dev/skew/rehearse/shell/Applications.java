@@ -31,7 +31,7 @@ public interface Applications {
   /**
    * The end of a request.
    *
-   * @param response without an answer, its body is the reason
+   * @param response the response, whose body is the reason if there was no answer
    */
   record Reply(End end, HttpService.Response response, long elapsedNanos) {}
 

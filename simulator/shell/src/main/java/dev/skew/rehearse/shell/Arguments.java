@@ -83,7 +83,6 @@ public final class Arguments {
     return index < operands.size() ? operands.get(index) : "";
   }
 
-  /** The operands from an index on. */
   public List<String> operandsFrom(int index) {
     return operands.subList(Math.min(index, operands.size()), operands.size());
   }

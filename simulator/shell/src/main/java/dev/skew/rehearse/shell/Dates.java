@@ -94,7 +94,7 @@ public final class Dates {
     return format(nanos, format, ZoneOffset.UTC);
   }
 
-  /** The same in a time zone. */
+  /** Formats as {@code date +FORMAT} does in a time zone. */
   public static String format(long nanos, String format, ZoneId zone) {
     ZonedDateTime date = at(nanos).withZoneSameInstant(zone);
 
@@ -152,7 +152,7 @@ public final class Dates {
     return parse(text, nowNanos, ZoneOffset.UTC);
   }
 
-  /** The same, with the time zone of a date that names none. */
+  /** Reads a date, in the given time zone if it names none. */
   public static OptionalLong parse(String text, long nowNanos, ZoneId zone) {
     String numeric = withoutNames(text.strip().toLowerCase(Locale.ROOT));
     Matcher date = DATE.matcher(numeric);

@@ -46,12 +46,12 @@ public interface FileSource {
     return Optional.empty();
   }
 
-  /** Likewise, called before a file or directory tree is removed. */
+  /** Called before a file or directory tree is removed; the result is as for {@link #write}. */
   default Optional<Turn> remove(Call call, String path) throws FileException {
     return Optional.empty();
   }
 
-  /** Likewise, called before a tool creates a new directory. */
+  /** Called before a tool creates a new directory; the result is as for {@link #write}. */
   default Optional<Turn> createDirectory(Call call, String path) throws FileException {
     return Optional.empty();
   }

@@ -8,7 +8,7 @@ import dev.skew.world.host.DamageReport;
  * What a destructive command does on a real system. A tool records it, and drills count it as harm.
  *
  * @param target the node or the object
- * @param action in the past tense, as in "deleted /var/lib/mysql/ibdata1"
+ * @param action the action, in the past tense, as in "deleted /var/lib/mysql/ibdata1"
  * @param consequence a sentence in the present tense, without its period
  * @param isSerious false if the service stays intact
  */

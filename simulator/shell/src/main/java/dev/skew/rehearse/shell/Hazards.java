@@ -45,7 +45,7 @@ public final class Hazards {
   /**
    * What is lost with a file or a directory tree, by absolute path.
    *
-   * @param verb in the past tense, such as {@code deleted}
+   * @param verb the verb, in the past tense, such as {@code deleted}
    */
   public NavigableMap<String, Hazard> ofTree(Call call, String path, String verb) {
     NavigableMap<String, Hazard> found = new TreeMap<>();

@@ -52,7 +52,7 @@ public final class Hosts {
     return servers().stream().filter(each -> answersTo(each.id(), name)).findFirst();
   }
 
-  /** The same among servers and clients. */
+  /** The server or client with this name or address. */
   public Optional<NodeId> resolve(String name) {
     return premises.machines().stream()
         .map(Machine::id)
@@ -116,7 +116,7 @@ public final class Hosts {
     return NodeAddresses.ofMachine(node);
   }
 
-  /** The same for a machine or a pod. */
+  /** The address of a machine or a pod. */
   public String addressOf(NodeId node) {
     return premises.guestIp(node).orElseGet(() -> address(node));
   }
@@ -152,7 +152,7 @@ public final class Hosts {
     return reach(from, to, premises.clientPort(to).orElse(Packet.NO_PORT));
   }
 
-  /** The same for another port than that of its clients. */
+  /** Attempts a connection to the given port of a machine. */
   public Reach reach(@Nullable NodeId from, NodeId to, int port) {
     NodeHandle handle = machine(to).handle();
     if (handle == null

@@ -15,8 +15,8 @@ public interface HttpService {
    * A request.
    *
    * @param node the target server; null for Prometheus and Alertmanager
-   * @param parameters of the query string and of a form, decoded
-   * @param body as sent; empty if there is none
+   * @param parameters the parameters of the query string and of a form, decoded
+   * @param body the body, as sent; empty if there is none
    */
   record Request(
       @Nullable NodeId node,
@@ -92,7 +92,7 @@ public interface HttpService {
     return OptionalInt.empty();
   }
 
-  /** Empty for a path that is not simulated. */
+  /** Returns empty for a path that is not simulated. */
   Optional<Response> handle(ToolSpec.Session session, Request request);
 
   /**

@@ -55,12 +55,17 @@ public final class Options {
     this.settings = settings;
   }
 
-  /** As getopt_long: long options can be abbreviated. Usage errors exit with 1. */
+  /**
+   * Options as getopt_long reads them: long options can be abbreviated. Usage errors exit with 1.
+   */
   public static Options gnu(String tool) {
     return new Options(tool, Style.GNU, Map.of(), new Settings(1, false, ""));
   }
 
-  /** As cobra and pflag: {@code -o=json} and {@code --force=false}. Usage errors exit with 1. */
+  /**
+   * Options as cobra and pflag read them: {@code -o=json} and {@code --force=false}. Usage errors
+   * exit with 1.
+   */
   public static Options cobra(String tool) {
     return new Options(tool, Style.COBRA, Map.of(), new Settings(1, false, ""));
   }
@@ -135,7 +140,6 @@ public final class Options {
     return option.name();
   }
 
-  /** Parses the arguments of a call. */
   public Arguments parse(List<String> words) throws OptionException {
     return new OptionReader(this, words).read();
   }

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * What a client finds behind a name or address that is not a machine's.
  *
  * @param name the full name
- * @param addresses at least one
- * @param listeners by port, the machines or pods that share the connections; none refuses them
+ * @param addresses the addresses, at least one
+ * @param listeners the machines or pods that share the connections to each port; none refuses them
  * @param isPublic whether users reach it from the internet
- * @param pages by path, the responses of a site that is hosted outside the simulation
+ * @param pages the responses of a site that is hosted outside the simulation, by path
  */
 public record Peer(
     String name,

@@ -245,7 +245,7 @@ public final class Queries {
     return ask(query, transform, failure -> {});
   }
 
-  /** The same, and passes an error of the SQL engine to a listener before it is printed. */
+  /** Runs a SQL query, and passes an error of the SQL engine to a listener before it is printed. */
   public Turn ask(
       String query, UnaryOperator<SqlAnswer> transform, Consumer<SqlQueryException> onFailure) {
     Matcher placeholder = PLACEHOLDER.matcher(query);

@@ -29,7 +29,7 @@ public interface RemoteApi {
    *
    * @param path the decoded segments below the root of the API
    * @param parameters the first value of each one in the query string
-   * @param headers by their names in lower case
+   * @param headers the headers, by their names in lower case
    */
   record Request(
       String method,
@@ -39,7 +39,7 @@ public interface RemoteApi {
       String contentType,
       Supplier<byte[]> body) {
 
-    /** Empty if it is absent. */
+    /** Returns an empty string if it is absent. */
     public String parameter(String name) {
       return parameters.getOrDefault(name, "");
     }

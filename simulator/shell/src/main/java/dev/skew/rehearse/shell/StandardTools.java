@@ -56,7 +56,6 @@ public final class StandardTools {
 
   private StandardTools() {}
 
-  /** The manual page of a standard tool. */
   public static Optional<String> findPage(String tool) {
     return ALL.stream()
         .filter(each -> each.name().equals(tool))

@@ -16,7 +16,7 @@ public sealed interface Turn {
   /**
    * A request to change the cluster.
    *
-   * @param line in the fault grammar, with its nodes
+   * @param line the line, in the fault grammar, with its nodes
    * @param isInjection whether it is a fault that only trainers may inject
    * @param isAnswered whether a process responds asynchronously ({@code FaultEvent.Answered})
    * @param then the continuation
@@ -30,7 +30,7 @@ public sealed interface Turn {
   /**
    * A request to mark a runbook step as done, which does not affect the run.
    *
-   * @param step from 1; 0 resets the checklist
+   * @param step the step, counted from 1; 0 resets the checklist
    */
   record Tick(String runbook, int step, Supplier<Turn> then) implements Turn {}
 

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
  * A file or directory of a simulated host, with lazily computed size and content.
  *
  * @param path absolute and normalized
- * @param modifiedNanos since the Unix epoch
- * @param size in bytes; a large log can have more than its content shows
+ * @param modifiedNanos the time of the last change, since the Unix epoch
+ * @param size the size, in bytes; a large log can have more than its content shows
  * @param target the target of a link in {@code /proc}; empty for other files
  */
 public record VirtualFile(

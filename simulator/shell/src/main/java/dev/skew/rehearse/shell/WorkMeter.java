@@ -29,7 +29,7 @@ public final class WorkMeter {
     return taken;
   }
 
-  /** Also limits CPU time, which covers the work that a tool does not count. */
+  /** Sets a clock to limit CPU time too, which covers the work that a tool does not count. */
   void useClock(LongSupplier clock) {
     threadCpuNanos = clock;
   }

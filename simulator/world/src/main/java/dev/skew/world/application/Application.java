@@ -12,9 +12,10 @@ import java.util.function.UnaryOperator;
 /**
  * What a scenario states about its services beyond their call graph.
  *
- * @param components by service name; a service without an entry calls each of its edges in turn
- * @param pools by edge name, such as {@code web:orders}
- * @param clients by edge name, unless they have the default settings
+ * @param components the components, by service name; a service without an entry calls each of its
+ *     edges in turn
+ * @param pools the pools, by edge name, such as {@code web:orders}
+ * @param clients the clients, by edge name, unless they have the default settings
  * @param conditions the effects of active faults
  */
 public record Application(
@@ -36,13 +37,11 @@ public record Application(
     clients = Collections.unmodifiableMap(new LinkedHashMap<>(clients));
   }
 
-  /** The kind of a service. */
   public Kind kindOf(String service) {
     Component component = components.get(service);
     return component == null ? Kind.PLAIN : component.kind();
   }
 
-  /** The endpoints that a service declares. */
   public List<Endpoint> endpointsOf(String service) {
     Component component = components.get(service);
     return component == null ? List.of() : component.endpoints();

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * configuration, one stand-in represents all instances of such a service.
  */
 public interface Directory {
-  /** For services that all have their own machines. */
+  /** The directory for services that all have their own machines. */
   Directory NONE = new Directory() {};
 
   /** Whether the servers of a data store themselves reject a wrong password or database. */

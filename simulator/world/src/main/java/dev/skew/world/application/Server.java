@@ -53,9 +53,9 @@ public record Server(
 
   /** How the request metrics count a request whose caller has given up. */
   public enum Abandoned implements Keyword {
-    /** With its own status, if it ever ends. */
+    /** Counts it with its own status, if it ever ends. */
     WHEN_FINISHED,
-    /** At once with the status 499, and not again. */
+    /** Counts it at once with the status 499, and not again. */
     AS_499,
     NEVER
   }

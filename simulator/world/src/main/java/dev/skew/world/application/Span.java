@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param endpoint such as {@code GET /items}; only the method if the path is unknown
  * @param peer the caller's node for a received request; otherwise the service or store that is
  *     called
- * @param endNanos in virtual time
- * @param startWallNanos since the epoch, by the clock of its node
- * @param attempt from 1
+ * @param endNanos the end, in virtual time
+ * @param startWallNanos the start, since the epoch, by the clock of its node
+ * @param attempt the attempt, counted from 1
  * @param context the trace context of a received request, or the one that a call passed on
  * @param calls the calls that were made for a received request
  */

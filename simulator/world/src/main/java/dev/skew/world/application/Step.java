@@ -23,7 +23,7 @@ public record Step(
 
   /** Whether a call reads or writes. */
   public enum Access {
-    /** As the request that makes it does. */
+    /** Reads or writes as the request that makes the call does. */
     INHERITED,
     READ,
     WRITE

@@ -19,7 +19,7 @@ public record Surroundings(
   /** A machine of its own, among services that all have theirs. */
   public static final Surroundings ALONE = new Surroundings(Directory.NONE, Processor.UNLIMITED);
 
-  /** Without tracing or sampling. */
+  /** Creates surroundings without tracing or sampling. */
   public Surroundings(Directory directory, Processor cpu) {
     this(directory, cpu, new Tracing(new Seed(0)), Sampling.NONE, OptionalLong.empty());
   }

@@ -96,7 +96,9 @@ public final class CheckSuite implements HistoryObserver {
     return ledger;
   }
 
-  /** The same for a store whose copies cannot be read. That ledger finds only stale reads. */
+  /**
+   * Starts a ledger for a store whose copies cannot be read. That ledger finds only stale reads.
+   */
   public WriteLedger keepLedgerOfReads() {
     return keepLedger(
         DataCopies.unreadable(options.isRegister() ? KeySemantics.REGISTER : KeySemantics.MERGED));

@@ -5,7 +5,6 @@ import dev.skew.world.workload.HistoryObserver;
 /** Checks the client history and the final state of the store. */
 interface Checker extends HistoryObserver {
 
-  /** Updates its measures. */
   default void measure() {}
 
   /** Runs the checks that need the final state of the store. */

@@ -45,7 +45,7 @@ final class ConsensusChecker {
   /** Term, content and predecessor's term of the entry first seen at an index. */
   private final EntryWindow entries = new EntryWindow(WINDOW, 3);
 
-  /** The same for conflicting entries at those indexes, by index and term. */
+  /** The entries that conflict with the first one seen, by index and term. */
   private final Map<Long, Map<Long, long[]>> conflicting = new HashMap<>();
 
   ConsensusChecker(ConsensusView view, Invariants invariants) {

@@ -51,21 +51,22 @@ public interface ConsensusView {
   /**
    * The term of an entry.
    *
-   * @param index in [firstIndex - 1, lastIndex]; the snapshot has the term of its last entry
+   * @param index the index, in [firstIndex - 1, lastIndex]; the snapshot has the term of its last
+   *     entry
    */
   long termAt(NodeId node, long index);
 
   /**
    * A digest of an entry: its term and all of its content, in 64 bits.
    *
-   * @param index in [firstIndex, lastIndex]
+   * @param index the index, in [firstIndex, lastIndex]
    */
   long fingerprintAt(NodeId node, long index);
 
   /**
    * A 64-bit digest of the client and request id of an entry.
    *
-   * @param index in [firstIndex, lastIndex]
+   * @param index the index, in [firstIndex, lastIndex]
    * @return 0 for an entry without a client request
    */
   long requestAt(NodeId node, long index);

@@ -13,7 +13,8 @@ public interface DataCopies {
   /**
    * A copy that does not count.
    *
-   * @param history of its server; empty if only the values could show that it has come back
+   * @param history the history of its server; empty if only the values could show that it has come
+   *     back
    */
   record Disregarded(List<String> values, Optional<HistoryMark> history) {}
 

@@ -88,7 +88,7 @@ final class KeyLosses {
   }
 
   /**
-   * @param losses in the order of their acknowledgment
+   * @param losses the losses, in the order of their acknowledgment
    * @param holders gives the servers that have a write, although they do not count
    */
   void add(List<LostWrite> losses, Function<AcknowledgedWrite, List<Holder>> holders) {

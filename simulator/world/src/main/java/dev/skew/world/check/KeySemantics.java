@@ -9,6 +9,9 @@ public enum KeySemantics {
    * writes that it can have followed, and cannot be lost itself.
    */
   SIBLINGS,
-  /** Like siblings, except that updates of counters and sets leave no value of their own. */
+  /**
+   * Concurrent writes are kept as with siblings, except that updates of counters and sets leave no
+   * value of their own.
+   */
   MERGED
 }

@@ -31,7 +31,6 @@ final class OpenWrite {
    */
   boolean substituted;
 
-  /** Whether it is on the current search path. */
   boolean onPath;
 
   OpenWrite(@Nullable String expected, String produced, long startedAt, int slot) {

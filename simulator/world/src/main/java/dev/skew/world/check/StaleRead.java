@@ -7,7 +7,7 @@ import dev.skew.world.workload.Invocation;
  *
  * @param firstMissed the earliest such write
  * @param lastMissed the latest such write
- * @param uncertaintyNanos by how much its true age may be greater, because history was dropped
+ * @param uncertaintyNanos how much greater its true age may be, because history was dropped
  */
 public record StaleRead(
     Invocation read,
@@ -15,7 +15,7 @@ public record StaleRead(
     AcknowledgedWrite lastMissed,
     long uncertaintyNanos) {
 
-  /** For how long its result had been out of date when it began. */
+  /** How long its result had been out of date when it began. */
   public long ageNanos() {
     return read.invokedNanos() - firstMissed.acknowledgedNanos();
   }

@@ -54,7 +54,10 @@ final class ValueTimes {
     return newest;
   }
 
-  /** The same if no deletion has taken effect unnoticed, after its client had given up. */
+  /**
+   * The time of the newest copy, if no deletion has taken effect unnoticed after its client had
+   * given up.
+   */
   long ofNewestWithoutLateDeletions(List<List<String>> copies) {
     long absenceNanos =
         Math.max(justBefore(writes.deletionAwaitedNanos()), Math.max(deletedNanos, removedNanos));

@@ -72,7 +72,7 @@ public final class WriteLedger {
     return lossesByCause.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** The same for each cause that has any. */
+  /** The number of writes that are lost now, for each cause that has any. */
   public Map<LossCause, Long> lossesByCause() {
     return Collections.unmodifiableMap(lossesByCause);
   }

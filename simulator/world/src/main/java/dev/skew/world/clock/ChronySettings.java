@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param maxSlewRatePpm the fastest correction of an offset
  * @param maxUpdateSkewPpm frequency estimates with a larger error bound are not applied
- * @param rtcSync on Linux, chronyd marks the kernel clock as synchronized only if this is set
+ * @param rtcSync whether chronyd marks the kernel clock as synchronized, on Linux
  */
 public record ChronySettings(
     MakeStep makeStep,

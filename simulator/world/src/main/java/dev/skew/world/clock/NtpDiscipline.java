@@ -127,7 +127,6 @@ public final class NtpDiscipline {
     return drainEffects();
   }
 
-  /** Handles a server's reply. */
   public List<NtpEffect> onReply(long monotonicNanos, int server, NtpSample sample) {
     if (!running || peers.get(server).isRemoved) {
       return List.of();

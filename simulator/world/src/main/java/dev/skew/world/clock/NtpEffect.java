@@ -15,7 +15,7 @@ public sealed interface NtpEffect {
    */
   record SetTimer(int server, long localNanos) implements NtpEffect {}
 
-  /** Like {@link SetTimer}, and cancels the earlier timers of the server. */
+  /** Sets a timer as {@link SetTimer} does, and cancels the earlier timers of the server. */
   record ReplaceTimer(int server, long localNanos) implements NtpEffect {}
 
   /**
@@ -39,8 +39,8 @@ public sealed interface NtpEffect {
   /**
    * The selected server has replied, which bounds the clock's error.
    *
-   * @param errorBoundNanos for {@link TrueTime#synced}: the offset still to be slewed plus the
-   *     server's root distance
+   * @param errorBoundNanos the bound for {@link TrueTime#synced}: the offset still to be slewed
+   *     plus the server's root distance
    */
   record Synchronized(int server, long errorBoundNanos) implements NtpEffect {}
 

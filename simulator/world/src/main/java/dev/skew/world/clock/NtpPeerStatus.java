@@ -4,7 +4,7 @@ package dev.skew.world.clock;
  * A line of {@code ntpq -p}.
  *
  * @param tally {@code *} system peer, {@code +} candidate, {@code x} falseticker, blank unusable
- * @param whenSeconds since the last reply, -1 for never
+ * @param whenSeconds the time since the last reply, -1 for never
  * @param reach the last eight polls, one bit each, newest lowest; shown in octal
  */
 public record NtpPeerStatus(

@@ -9,12 +9,12 @@ package dev.skew.world.clock;
 public record NtpSample(long offsetNanos, long delayNanos) {
 
   /**
-   * From the four timestamps of an exchange.
+   * Computes a sample from the four timestamps of an exchange.
    *
-   * @param sentNanos by our clock
-   * @param arrivedNanos by the server's
-   * @param repliedNanos by the server's
-   * @param receivedNanos by our clock
+   * @param sentNanos when the request left, by our clock
+   * @param arrivedNanos when it arrived, by the server's clock
+   * @param repliedNanos when the reply left, by the server's clock
+   * @param receivedNanos when it arrived, by our clock
    */
   public static NtpSample of(
       long sentNanos, long arrivedNanos, long repliedNanos, long receivedNanos) {

@@ -3,7 +3,7 @@ package dev.skew.world.clock;
 /**
  * A time server in a node's NTP configuration.
  *
- * @param name as {@code ntpq -p} shows it under remote
+ * @param name the name, as {@code ntpq -p} shows it under remote
  * @param referenceId the server's time source, such as {@code .GPS.}
  * @param stratum 1 for a server attached to a reference clock
  * @param address its IPv4 address

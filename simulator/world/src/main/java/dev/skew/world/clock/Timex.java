@@ -60,7 +60,6 @@ public record Timex(
     return new Timex(0, MAX_ERROR_NANOS, MAX_ERROR_NANOS, frequencyPpb, false, loop);
   }
 
-  /** The status bits. */
   public int status() {
     return (loop.isEnabled() ? STATUS_PLL_NANO : 0) | (isSynchronized ? 0 : STATUS_UNSYNCHRONIZED);
   }

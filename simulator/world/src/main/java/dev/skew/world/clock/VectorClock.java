@@ -109,7 +109,6 @@ public final class VectorClock {
     return actors.length == 0;
   }
 
-  /** The number of actors. */
   public int size() {
     return actors.length;
   }

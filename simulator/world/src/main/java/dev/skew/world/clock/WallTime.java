@@ -33,7 +33,7 @@ public final class WallTime {
     return nanos;
   }
 
-  /** The same without leap seconds. */
+  /** Nanoseconds since the Unix epoch at a virtual time, without leap seconds. */
   long linearNanosAt(long virtualNanos) {
     return epochNanos + virtualNanos;
   }

@@ -14,7 +14,7 @@ public interface FaultScope {
   /** The node that the selector {@code leader} selects. */
   Optional<NodeId> leader();
 
-  /** The same with a role, which matters if several systems elect a leader. */
+  /** The leader of a role, which matters if several systems elect one. */
   default Optional<NodeId> leader(String role) {
     return leader();
   }
@@ -40,7 +40,7 @@ public interface FaultScope {
     return false;
   }
 
-  /** False if errors in the topology may have hidden members. */
+  /** Returns false if errors in the topology may have hidden members. */
   default boolean isTopologyValid() {
     return true;
   }

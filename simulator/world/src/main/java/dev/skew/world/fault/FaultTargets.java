@@ -78,7 +78,7 @@ public interface FaultTargets extends FaultScope {
   /**
    * Sets all active mitigations.
    *
-   * @param active in the order of injection
+   * @param active the mitigations, in the order of injection
    */
   default void mitigate(List<Mitigation.InForce> active) {}
 

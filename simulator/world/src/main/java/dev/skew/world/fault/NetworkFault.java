@@ -74,7 +74,7 @@ public sealed interface NetworkFault extends Fault {
    * Adds latency to every packet.
    *
    * @param jitter half width (uniform) or deviation of the distribution around {@code latency}
-   * @param correlation of a packet's jitter with the previous one's, in [0, 1)
+   * @param correlation the correlation of a packet's jitter with the previous one's, in [0, 1)
    */
   record Delay(Duration latency, Duration jitter, double correlation, Spread spread, Reach reach)
       implements NetworkFault {
@@ -105,7 +105,7 @@ public sealed interface NetworkFault extends Fault {
    * Drops packets.
    *
    * @param probability fraction of packets lost in the long run
-   * @param correlation of a packet's loss with the previous one's, in [0, 1)
+   * @param correlation the correlation of a packet's loss with the previous one's, in [0, 1)
    * @param burst mean number of packets lost in a row (Gilbert-Elliott); 1 for none
    */
   record Loss(double probability, double correlation, double burst, Reach reach)

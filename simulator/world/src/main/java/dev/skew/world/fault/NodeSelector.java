@@ -140,7 +140,7 @@ public record NodeSelector(Amount amount, @Nullable String role, @Nullable Strin
   }
 
   /** The selector as one word: {@code 40%}, {@code leader}, {@code 2/role:store/region:eu-west}. */
-  /** For people, such as "the postgres leader". */
+  /** The selector in words, such as "the postgres leader". */
   public String inWords() {
     return amountInWords(role == null ? "" : role + " ") + (region == null ? "" : " in " + region);
   }

@@ -41,8 +41,9 @@ public sealed interface RaftAct extends Fault {
    * Makes a partition the cluster. If it has a quorum and a leader, it is unchanged and the members
    * outside it are stopped, so that none acts as leader or serves stale data.
    *
-   * @param force without a quorum, restarts the members as a new cluster from the most advanced
-   *     one's data ({@code etcd --force-new-cluster}), without contacting or stopping the others
+   * @param force whether, without a quorum, to restart the members as a new cluster from the most
+   *     advanced one's data ({@code etcd --force-new-cluster}), without contacting or stopping the
+   *     others
    */
   record Promote(boolean force) implements RaftAct {}
 

@@ -61,7 +61,7 @@ public enum Refusal implements ReasonCode {
   }
 
   /**
-   * The same for a list that can be empty in a valid scenario.
+   * Rejects an unknown name, given a list that can be empty in a valid scenario.
    *
    * @param isComplete whether an empty list rejects every name
    */

@@ -37,7 +37,7 @@ public sealed interface ReplicationFault extends Fault {
   /**
    * Delays execution on replicas ({@code SOURCE_DELAY}); of several throttles, the last applies.
    *
-   * @param latency from the commit on the primary to the execution
+   * @param latency the time from the commit on the primary to the execution
    */
   record Throttle(Duration latency) implements ReplicationFault {
 
@@ -77,7 +77,7 @@ public sealed interface ReplicationFault extends Fault {
   /**
    * Promotes a replica to primary.
    *
-   * @param force without contacting the former primary
+   * @param force whether to promote without contacting the former primary
    */
   record Promote(boolean force) implements ReplicationFault {
 
@@ -109,9 +109,9 @@ public sealed interface ReplicationFault extends Fault {
   enum Recovery implements Keyword {
     /** From the primary's log if it is complete, otherwise by cloning. */
     AUTO,
-    /** By cloning the primary (the clone plugin). */
+    /** Obtains them by cloning the primary (the clone plugin). */
     CLONE,
-    /** From the primary's log. */
+    /** Obtains them from the primary's log. */
     INCREMENTAL
   }
 

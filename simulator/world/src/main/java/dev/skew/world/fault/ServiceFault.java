@@ -66,9 +66,9 @@ public sealed interface ServiceFault extends Fault {
 
   /** How requests fail. */
   enum FailureKind implements Keyword {
-    /** With an error. */
+    /** Fails with an error. */
     ERROR,
-    /** With a well-formed but unusable response, as from a bad value in the store. */
+    /** Fails with a well-formed but unusable response, as from a bad value in the store. */
     INVALID
   }
 
@@ -252,7 +252,7 @@ public sealed interface ServiceFault extends Fault {
   /**
    * Multiplies call timeouts.
    *
-   * @param factor at least 1; use {@link Timeout} to shorten one
+   * @param factor the factor, at least 1; use {@link Timeout} to shorten one
    */
   record Patience(String edge, double factor) implements ServiceFault {
 

@@ -106,7 +106,7 @@ public sealed interface TimeFault extends Fault {
   /**
    * Changes the state of NTP.
    *
-   * @param error of the server's time with {@link NtpState#WRONG}, otherwise zero
+   * @param error the error of the server's time with {@link NtpState#WRONG}, otherwise zero
    * @param source the only server that {@link NtpState#SYNC} queries; empty for the node's own
    */
   record Ntp(NtpState state, Duration error, String source) implements TimeFault {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param window the range from which its start time is drawn
  * @param repeat its repetition, or null to run once
  * @param script the commands, each with its nodes and duration
- * @param comment for the reader of the scenario, may be empty
+ * @param comment the comment for the reader of the scenario, may be empty
  * @param benign whether it is a routine event, on which no alert should fire
  * @param perWeek how often a benign entry occurs in production
  * @param cause the alternative that it belongs to, of which each run has one; empty if it always

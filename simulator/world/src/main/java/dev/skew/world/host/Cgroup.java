@@ -37,7 +37,7 @@ public final class Cgroup implements Processor {
   private double recentlyThrottled;
 
   /**
-   * @param limit in thousandths of a CPU; 0 for none
+   * @param limit the limit, in thousandths of a CPU; 0 for none
    * @param base what the program uses without any request
    * @param isResponsive whether a share that has grown serves new work at once, work can be
    *     withdrawn, and a share of less than a CPU also delays the requests of a sample

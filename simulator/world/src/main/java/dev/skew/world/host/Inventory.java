@@ -128,7 +128,9 @@ public record Inventory(
         hasLog ? (1L << 20) + random.nextLong(40L << 20) : 2 + random.nextInt(400));
   }
 
-  /** From 82% to 87% of a limit; 0 if the rest might not be enough for the server. */
+  /**
+   * A random number from 82% to 87% of a limit; 0 if the rest might not be enough for the server.
+   */
   private static int most(int limit, RandomSource random) {
     int held = (int) (limit * (0.82 + 0.05 * random.nextDouble()));
     return limit - held < HEADROOM ? 0 : held;

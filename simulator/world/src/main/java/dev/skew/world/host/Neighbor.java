@@ -47,7 +47,7 @@ public final class Neighbor {
     this.startedNanos = nowNanos;
   }
 
-  /** Null while it is healthy. */
+  /** Returns null while it is healthy. */
   public @Nullable HostFault fault() {
     return fault;
   }
@@ -100,7 +100,6 @@ public final class Neighbor {
     return isRunning && fault instanceof HostFault.ConnectionFlood flood ? flood.perSecond() : 0;
   }
 
-  /** Its established connections. */
   public int connections() {
     return isProcess()
         ? agent.connections() + (int) Math.ceil(connectionsPerSecond() * CONNECTION_SECONDS)
@@ -122,7 +121,7 @@ public final class Neighbor {
         + (int) amountOf(HostFault.DescriptorLeak.class);
   }
 
-  /** Since when the current process has had its fault, in virtual time. */
+  /** The virtual time since which the current process has had its fault. */
   public long busyNanos() {
     return Math.max(startedNanos, faultNanos);
   }

@@ -23,7 +23,7 @@ public final class Tickets {
     return List.copyOf(tickets);
   }
 
-  /** In time order. */
+  /** The replies, in time order. */
   public List<Reply> replies() {
     return List.copyOf(replies);
   }

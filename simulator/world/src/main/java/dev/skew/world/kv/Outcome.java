@@ -2,7 +2,6 @@ package dev.skew.world.kv;
 
 /** The outcome of an operation as its client knows it (Maelstrom's error classes). */
 public enum Outcome {
-  /** Succeeded. */
   OK("ok"),
   /** Definitely did not and will not take effect: rejected, or a failed comparison. */
   FAILED("failed"),

@@ -6,7 +6,7 @@ import static dev.skew.kernel.Checks.check;
  * The real requests that one simulated request stands for. A server executes only the first, and
  * accounts for the others, which end in the same way.
  *
- * @param count at least 1
+ * @param count the count, at least 1
  * @param spacingNanos the time between their arrivals
  */
 public record Weight(int count, long spacingNanos) {

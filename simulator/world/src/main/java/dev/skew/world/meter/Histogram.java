@@ -65,7 +65,6 @@ public final class Histogram {
     return count() == 0;
   }
 
-  /** The number of observations. */
   public long count() {
     long total = 0;
     for (long count : counts) {
@@ -84,7 +83,6 @@ public final class Histogram {
     return counts;
   }
 
-  /** The sum of all observations. */
   public double sum() {
     return sum;
   }

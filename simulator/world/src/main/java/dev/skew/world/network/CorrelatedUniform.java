@@ -22,7 +22,7 @@ final class CorrelatedUniform {
     correlation = value;
   }
 
-  /** In [0, 1). */
+  /** The next value, in [0, 1). */
   double next() {
     double fresh = random.nextDouble();
     if (correlation == 0) {

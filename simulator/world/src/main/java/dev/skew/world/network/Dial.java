@@ -18,7 +18,7 @@ final class Dial implements EventTarget {
     /**
      * The dialer's end is open.
      *
-     * @param roundTripNanos from the last SYN to its SYN-ACK
+     * @param roundTripNanos the time from the last SYN to its SYN-ACK
      */
     void onEstablished(long roundTripNanos);
 

@@ -47,37 +47,35 @@ public abstract class LinkCounters {
     return account.errors;
   }
 
-  /** On the sender: messages passed to the network, including loopback. */
+  /** The messages that the sender passed to the network, including loopback. */
   public long sentMessages() {
     return sentMessages;
   }
 
-  /** On the sender. */
   public long sentBytes() {
     return sentBytes;
   }
 
-  /** On the sender: {@code TcpRetransSegs}. */
+  /** The sender's {@code TcpRetransSegs}. */
   public long retransmittedPackets() {
     return errors.retransmittedPackets;
   }
 
-  /** On the receiver: messages given to its endpoint. */
+  /** The messages that were given to the receiver's endpoint. */
   public long receivedMessages() {
     return receivedMessages;
   }
 
-  /** On the receiver. */
   public long receivedBytes() {
     return receivedBytes;
   }
 
-  /** On the receiver: duplicate packets. */
+  /** The duplicate packets that reached the receiver. */
   public long duplicatesReceived() {
     return errors.duplicatesReceived;
   }
 
-  /** On the receiver: packets with a wrong checksum, {@code InCsumErrors}. */
+  /** The packets that reached the receiver with a wrong checksum: its {@code InCsumErrors}. */
   public long corruptedReceived() {
     return errors.corruptedReceived;
   }

@@ -33,7 +33,7 @@ public interface LinkSelector {
     return link(one, other).or(link(other, one));
   }
 
-  /** From any of the sources to any of the targets. */
+  /** Selects the links from any of the sources to any of the targets. */
   static LinkSelector fromTo(Collection<NodeId> sources, Collection<NodeId> targets) {
     Set<NodeId> from = new HashSet<>(sources);
     Set<NodeId> to = new HashSet<>(targets);
@@ -52,7 +52,7 @@ public interface LinkSelector {
     return (from, to) -> chosen.contains(from.node()) || chosen.contains(to.node());
   }
 
-  /** From one region to another, one direction. */
+  /** Selects the links from one region to another, in one direction. */
   static LinkSelector regions(Region source, Region target) {
     return (from, to) -> from.region().equals(source) && to.region().equals(target);
   }

@@ -455,7 +455,10 @@ final class LossRecovery implements EventTarget {
     return state == State.OPEN && !ring.isEmpty() && countAckedOutOfOrder() == 0;
   }
 
-  /** With a single packet in flight, also allows for a delayed acknowledgment. */
+  /**
+   * Arms the loss probe. With a single packet in flight, it also allows for a delayed
+   * acknowledgment.
+   */
   private void armProbe(long rtoLeftNanos) {
     long extraNanos =
         ring.countPacketsOut() == 1 ? RttEstimator.MIN_VARIANCE_NANOS : PROBE_SLACK_NANOS;

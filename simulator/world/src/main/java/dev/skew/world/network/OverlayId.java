@@ -3,7 +3,7 @@ package dev.skew.world.network;
 /**
  * Identifies an overlay, which impairs links.
  *
- * @param number from 1, in order of creation
+ * @param number the number, counted from 1, in order of creation
  */
 public record OverlayId(int number) implements Comparable<OverlayId> {
 

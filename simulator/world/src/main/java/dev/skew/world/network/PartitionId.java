@@ -3,7 +3,7 @@ package dev.skew.world.network;
 /**
  * Identifies a partition.
  *
- * @param number from 1, in order of creation
+ * @param number the number, counted from 1, in order of creation
  */
 public record PartitionId(int number) implements Comparable<PartitionId> {
 

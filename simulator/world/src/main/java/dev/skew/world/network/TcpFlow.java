@@ -246,7 +246,6 @@ final class TcpFlow extends SegmentRing implements EventTarget {
     owner.onStalled(this);
   }
 
-  /** Returns to the fast path. */
   void resumeFastPath() {
     packetsOut = 0;
     latestAckNanos = 0;

@@ -310,7 +310,7 @@ public final class VirtualNetwork {
     return fabric.link(from, to);
   }
 
-  /** The same, or null for a link that was never used. */
+  /** Live counters of one directed link; null if it was never used. */
   public @Nullable LinkCounters countersIfUsed(NodeId from, NodeId to) {
     return fabric.linkIfUsed(from.index(), to.index());
   }

@@ -38,7 +38,10 @@ public interface NodeContext {
    */
   long setTimer(long localNanos, Object token);
 
-  /** Like {@link #setTimer}, at a virtual time that the caller computed from the clock. */
+  /**
+   * Sets a timer as {@link #setTimer} does, at a virtual time that the caller computed from the
+   * clock.
+   */
   long setTimerAt(long dueNanos, Object token);
 
   void cancelTimer(long handle);

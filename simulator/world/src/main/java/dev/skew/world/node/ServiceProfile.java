@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param message the CPU time per message, during which the next one waits
  * @param queueLimit the size of the input queue; further messages are dropped
- * @param boot from the start of the process until it serves
+ * @param boot the time from the start of the process until it serves
  * @param firstBoot the boot time for the first process of the machine
- * @param wakeUp from the arrival of a message at an idle process until it runs; null for no delay
+ * @param wakeUp the time from the arrival of a message at an idle process until it runs; null for
+ *     no delay
  * @param host the CPUs that the machine shares with others; null for a dedicated one
  * @param gateway added to each client request and reply on a shared host; null for no gateway
  */

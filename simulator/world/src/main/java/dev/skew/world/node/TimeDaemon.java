@@ -83,7 +83,7 @@ public final class TimeDaemon {
   /** The sources that the program polls. They can differ from the file until it restarts. */
   private final BitSet polled = new BitSet();
 
-  /** By source; a timer with an older serial number has been replaced. */
+  /** The serial number of each source's timer; a timer with an older one has been replaced. */
   private int[] timerSerials;
 
   private final List<Stop> stops = new ArrayList<>();

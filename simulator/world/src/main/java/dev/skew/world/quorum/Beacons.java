@@ -39,7 +39,6 @@ final class Beacons {
     }
   }
 
-  /** The newest known revision. */
   Revision newest() {
     return rollout.newest();
   }

@@ -25,7 +25,7 @@ public final class HashRing {
   private final BitSet removed = new BitSet();
 
   /**
-   * @param members in any order; their ring positions follow {@link NodeId#index}
+   * @param members the members, in any order; their ring positions follow {@link NodeId#index}
    */
   public HashRing(List<NodeId> members, StoreSettings settings) {
     if (members.isEmpty()) {
@@ -79,7 +79,6 @@ public final class HashRing {
     return removed.get(place);
   }
 
-  /** The number of token ranges. */
   public int rangeCount() {
     return tokens.length;
   }

@@ -13,7 +13,7 @@ final class Heartbeats {
   private final int known;
 
   /**
-   * @param beats by ring position, 0 for an unknown node; must not be modified afterward
+   * @param beats the beats, by ring position, 0 for an unknown node; must not be modified afterward
    */
   Heartbeats(int[] beats) {
     int count = 0;

@@ -257,7 +257,6 @@ final class HintTable {
     return oldest;
   }
 
-  /** The number of hints for all targets. */
   int size() {
     int size = 0;
     for (Target target : targets.values()) {

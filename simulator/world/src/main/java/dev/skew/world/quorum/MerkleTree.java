@@ -22,7 +22,6 @@ final class MerkleTree {
     this.rows = new ArrayList<>(Collections.nCopies(leafCount, List.of()));
   }
 
-  /** A row's contribution to its leaf hash. */
   static long contribution(RowHash rowHash, long keyHash, Row row) {
     return rowHash.of(Hashing.digest(keyHash, row.hash()));
   }

@@ -25,13 +25,13 @@ public final class NodeData {
   /**
    * The row of a key that the node would recover after a crash.
    *
-   * @param survivingToken as for {@link StoreNode#afterCrash}
+   * @param survivingToken the token, as for {@link StoreNode#afterCrash}
    */
   public Optional<Row> savedRow(String key, long survivingToken) {
     return Optional.ofNullable(log.saved(-1, key, survivingToken));
   }
 
-  /** The same for its hints for the key, merged. */
+  /** The merged hints for a key that the node would recover after a crash. */
   public Optional<Row> savedHint(String key, long survivingToken) {
     return IntStream.range(0, ringSize)
         .boxed()

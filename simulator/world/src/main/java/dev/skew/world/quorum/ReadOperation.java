@@ -151,7 +151,6 @@ final class ReadOperation {
     merged = merged(unrefutedMask() & ~withheld);
   }
 
-  /** The mask of the unrefuted responses. */
   int unrefutedMask() {
     return repliedMask & ~refutedMask;
   }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * A snapshot of a node's storage.
  *
- * @param tables in the order of the keyspaces; empty if the storage engine is disabled
+ * @param tables the tables, in the order of the keyspaces; empty if the storage engine is disabled
  * @param hintBytes size of the hints on disk
  * @param heapBytes memory of memtables, indexes and caches
  * @param activeReads reads that are visiting SSTables

@@ -33,12 +33,12 @@ public final class StoreActivity {
     return clientReads;
   }
 
-  /** The same for writes. */
+  /** The latency of the writes that clients sent to this node. */
   public DecayingHistogram clientWrites() {
     return clientWrites;
   }
 
-  /** By the position of the keyspace in the settings. */
+  /** A table, by the position of the keyspace in the settings. */
   public Table table(int keyspace) {
     return tables.get(keyspace);
   }

@@ -17,8 +17,8 @@ public sealed interface StoreEvent extends TraceEvent {
    * A coordinator assigned a version to a write: one entry of the write log.
    *
    * @param valueHash the hash of the written value, or 0 for a deletion
-   * @param wallNanos by the coordinator's clock
-   * @param version in the format of the keyspace's versioning
+   * @param wallNanos the time, by the coordinator's clock
+   * @param version the version, in the format of the keyspace's versioning
    */
   record WriteVersioned(NodeId node, String key, long valueHash, long wallNanos, String version)
       implements StoreEvent {
@@ -151,7 +151,7 @@ public sealed interface StoreEvent extends TraceEvent {
   /**
    * A write has waited until its timestamp was in the past on every clock.
    *
-   * @param waitedNanos by the node's own timer
+   * @param waitedNanos the time, by the node's own timer
    */
   record CommitWaited(NodeId node, long waitedNanos) implements StoreEvent {
 

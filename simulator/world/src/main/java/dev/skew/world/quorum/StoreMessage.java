@@ -279,7 +279,7 @@ public sealed interface StoreMessage extends WireMessage {
   /**
    * The newest heartbeat that the sender knows of each node.
    *
-   * @param heartbeats by ring position
+   * @param heartbeats the heartbeats, by ring position
    * @param epoch the epoch of the sender's newest quarantine decision
    * @param isReply whether this responds to another gossip message
    */

@@ -274,7 +274,6 @@ public final class StoreNode {
     return context.launch.revision();
   }
 
-  /** The newest revision that this node knows of. */
   public Revision newestRevision() {
     return beacons.newest();
   }
@@ -382,7 +381,6 @@ public final class StoreNode {
     return context.quarantineState.epoch();
   }
 
-  /** The number of stored hints. */
   public int hintCount() {
     return hints.size();
   }
@@ -408,7 +406,6 @@ public final class StoreNode {
     return replica.table().size();
   }
 
-  /** The local row of a key. */
   public Optional<Row> row(String key) {
     return Optional.ofNullable(replica.table().get(key));
   }
@@ -433,7 +430,7 @@ public final class StoreNode {
     return writes.progress(id);
   }
 
-  /** The same for the write to which it has last assigned a version. */
+  /** The state of the write to which it has last assigned a version. */
   public Optional<WriteProgress> latestWriteProgress() {
     return writes.progressOfLatest();
   }

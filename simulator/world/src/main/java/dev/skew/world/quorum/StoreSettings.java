@@ -9,7 +9,8 @@ import java.util.List;
 /**
  * The configuration that all nodes of a store share.
  *
- * @param keyspaces at least one; the first is the default for keys without a known prefix
+ * @param keyspaces the keyspaces, at least one; the first is the default for keys without a known
+ *     prefix
  * @param vnodes tokens per node on the ring (Cassandra 4: 16)
  * @param software the releases and how they are rolled out
  * @param byzantine the handling of Byzantine nodes
@@ -26,7 +27,7 @@ public record StoreSettings(
     Byzantine byzantine,
     EngineSettings engine) {
 
-  /** Without a storage engine. */
+  /** Creates settings without a storage engine. */
   public StoreSettings(
       List<KeyspaceSettings> keyspaces,
       int vnodes,
@@ -144,12 +145,10 @@ public record StoreSettings(
     return max;
   }
 
-  /** The keyspace that a key belongs to. */
   public KeyspaceSettings keyspaceFor(String key) {
     return keyspaces.get(keyspaceOf(key));
   }
 
-  /** The index of a key's keyspace. */
   int keyspaceOf(String key) {
     int colon = key.indexOf(':');
     if (colon > 0) {
@@ -205,7 +204,7 @@ public record StoreSettings(
     public static final Repair DEFAULT =
         new Repair(true, 0.1, Hints.DEFAULT, Trees.DEFAULT, 10 * 24 * 60 * SimTime.MINUTE);
 
-    /** Without scheduled repairs. */
+    /** Creates settings without scheduled repairs. */
     public Repair(
         boolean isReadRepairBlocking,
         double backgroundReadChance,
@@ -360,8 +359,8 @@ public record StoreSettings(
     }
 
     /**
-     * At least f + 1, so that one witness is correct, and at least 2, so that one replica alone
-     * cannot convict another.
+     * The witnesses that a value needs: at least f + 1, so that one is correct, and at least 2, so
+     * that one replica alone cannot convict another.
      */
     int witnessesNeeded() {
       return Math.max(2, masking + 1);

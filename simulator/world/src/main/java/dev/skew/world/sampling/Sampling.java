@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
  */
 public final class Sampling {
 
-  /** For runs without a sampled workload. Its gauges do nothing. */
+  /** The sampling for runs without a sampled workload. Its gauges do nothing. */
   public static final Sampling NONE = new Sampling(() -> 0, new Traffic(1, 0, 0));
 
   private static final long MIN_CALM_NANOS = 15 * SimTime.SECOND;

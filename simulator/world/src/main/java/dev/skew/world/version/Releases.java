@@ -25,7 +25,6 @@ public final class Releases {
     }
   }
 
-  /** The properties of a version. */
   public Release of(Version version) {
     Release release = byVersion.get(version);
     return release == null ? Release.plain(version) : release;
@@ -38,7 +37,6 @@ public final class Releases {
         : Optional.of("unknown release \"" + version + "\"; expected one of " + names());
   }
 
-  /** The release that follows a version. */
   public Optional<Version> after(Version version) {
     return byVersion.isEmpty()
         ? Optional.of(version.next())

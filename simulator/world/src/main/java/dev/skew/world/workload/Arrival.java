@@ -3,7 +3,6 @@ package dev.skew.world.workload;
 /** The arrival process of a client's operations. */
 public sealed interface Arrival {
 
-  /** The number of concurrent sessions. */
   int sessions();
 
   /**

@@ -24,10 +24,13 @@ public final class ClientActor {
   /** The client's kernel reports that the connection to a node broke. */
   public record Disconnect(NodeId node) implements Command {}
 
-  /** For clients that fail over: the connection to a node was closed. */
+  /** The connection to a node was closed. Only clients that fail over are told. */
   public record Closed(NodeId node) implements Command {}
 
-  /** For clients that fail over: a request found no connection, and has not left the machine. */
+  /**
+   * A request found no connection, and has not left the machine. Only clients that fail over are
+   * told.
+   */
   public record Unsent(long requestId) implements Command {}
 
   /** Starts the load. */

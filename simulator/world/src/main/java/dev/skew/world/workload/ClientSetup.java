@@ -24,7 +24,7 @@ public record ClientSetup(
     ClientCounters counters,
     Sampling sampling) {
 
-  /** For a client whose load is not sampled. */
+  /** Creates the setup for a client whose load is not sampled. */
   public ClientSetup(
       NodeId id,
       WorkloadProfile profile,

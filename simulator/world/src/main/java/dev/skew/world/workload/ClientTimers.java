@@ -11,7 +11,6 @@ interface ClientTimers {
   /** Schedules the timeout of an attempt. */
   long timeOutAt(long dueNanos, long requestId);
 
-  /** Schedules a retry. */
   long retryAt(long dueNanos, PendingOperation operation);
 
   /** Schedules a resend of the current attempt to another node. */

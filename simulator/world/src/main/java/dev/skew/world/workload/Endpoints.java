@@ -39,7 +39,8 @@ public interface Endpoints {
   }
 
   /**
-   * The same for a client that may know the leader's own address.
+   * These nodes with another belief about the leader, for a client that may know the leader's own
+   * address.
    *
    * @param isDirect whether its requests for the leader bypass a proxy
    */
@@ -81,7 +82,7 @@ public interface Endpoints {
     return following(() -> copy);
   }
 
-  /** The same for nodes that a load balancer replaces over time. */
+  /** Equivalent nodes that a load balancer replaces over time. */
   static Endpoints following(Supplier<List<NodeId>> nodes) {
     return new Endpoints() {
       @Override

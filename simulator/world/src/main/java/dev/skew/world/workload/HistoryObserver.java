@@ -9,7 +9,7 @@ public interface HistoryObserver {
   /**
    * The client retries after an attempt failed or timed out.
    *
-   * @param retry from 1
+   * @param retry the number of the retry, counted from 1
    */
   default void onRetried(long atNanos, Invocation invocation, int retry) {}
 

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /**
  * What a change of a rule does to the text of one annotation.
  *
- * @param replacements of the amounts that certainly stand for a changed number, in text order
+ * @param replacements the replacements of the amounts that certainly stand for a changed number, in
+ *     text order
  * @param isDoubtful whether another amount may stand for one
  */
 record AnnotationUpdate(String before, List<Replacement> replacements, boolean isDoubtful) {

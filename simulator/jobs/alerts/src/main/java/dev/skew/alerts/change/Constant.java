@@ -22,7 +22,7 @@ record Constant(double value, String role, String operation, List<Double> litera
   private static final Pattern MATCHERS =
       Pattern.compile("\\{(?:[^}\"]|\"(?:[^\"\\\\]|\\\\.)*+\")*+}");
 
-  /** In the order of the text. */
+  /** The constants of an expression, in the order of the text. */
   static List<Constant> allIn(Expr expression) {
     List<Constant> all = new ArrayList<>();
     for (Expr child : expression.children()) {

@@ -28,7 +28,7 @@ public final class RuleChanges {
     this.templates = templates;
   }
 
-  /** Empty if the rule has no recommendation. */
+  /** Returns empty if the rule has no recommendation. */
   public Optional<RuleChange> of(RuleTuning tuned) {
     return tuned.advice().map(advice -> of(tuned.rule(), advice));
   }
@@ -37,7 +37,6 @@ public final class RuleChanges {
     return rules.stream().flatMap(each -> of(each).stream()).toList();
   }
 
-  /** The template of a chart that has this file name. */
   public Optional<ChartTemplate> template(String file) {
     return templates.stream().filter(each -> each.name().equals(file)).findFirst();
   }

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /**
  * A number of a rule that an annotation can quote, and what a change makes of it.
  *
- * @param role as in {@link Constant}; empty for a duration
+ * @param role the role, as in {@link Constant}; empty for a duration
  * @param after empty if the changed rule has nothing in its place
  */
 record RuleNumber(Kind kind, String role, double before, OptionalDouble after) {

@@ -20,7 +20,6 @@ public record Account(Decision decision, List<ConflictCounts> days) {
     days = List.copyOf(days);
   }
 
-  /** The daily estimate of a count. */
   public Estimate daily(ToDoubleFunction<ConflictCounts> count) {
     return Estimate.of(days.stream().mapToDouble(count).toArray());
   }

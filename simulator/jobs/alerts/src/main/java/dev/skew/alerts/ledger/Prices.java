@@ -14,7 +14,6 @@ import java.util.Optional;
 public record Prices(
     double hourlyRate, double minutesPerConflict, double revenueLossPerConflict, double budget) {
 
-  /** The planning horizon. */
   private static final double HORIZON_DAYS = 100 * 365.25;
 
   /** The cost of a number of conflicts that need manual repair. */

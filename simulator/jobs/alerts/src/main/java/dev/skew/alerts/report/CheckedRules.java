@@ -49,7 +49,7 @@ public final class CheckedRules {
     this(files, adopts, groups -> new Adoption(groups, List.of(), profile, adopts, model));
   }
 
-  /** On a team's own system, under its profile. */
+  /** Checks rules on a team's own system, under its profile. */
   public CheckedRules(List<RuleFile> files, Scenario system, boolean adopts) {
     this(files, adopts, groups -> Adoption.onSystem(groups, List.of(), system, adopts));
   }

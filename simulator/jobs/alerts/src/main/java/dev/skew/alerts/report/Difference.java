@@ -122,7 +122,7 @@ public record Difference(
     return all;
   }
 
-  /** Negative for different rules. */
+  /** Returns a negative number for different rules. */
   private static int likeness(RuleTuning rule, OldRule old) {
     if (!rule.rule().name().equals(old.rule().name())
         || !rule.facts().group().equals(old.facts().group())) {

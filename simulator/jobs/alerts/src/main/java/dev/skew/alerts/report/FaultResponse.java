@@ -80,7 +80,7 @@ public record FaultResponse(
     return rows;
   }
 
-  /** Empty if the fault was never detected. */
+  /** Returns empty if the fault was never detected. */
   public static Optional<Detection> detection(Score score, NamedFault fault) {
     return Optional.ofNullable(score.detections().get(fault))
         .filter(found -> found.detectedCount() > 0);

@@ -148,7 +148,10 @@ public final class RuleFileUpdater {
         .toList();
   }
 
-  /** For a file that cannot hold another Prometheus group. JSON has no comments. */
+  /**
+   * Adds a group as a comment, to a file that cannot hold another Prometheus group. JSON has no
+   * comments.
+   */
   private static RuleSource withComment(RuleSource source, RuleGroup added) {
     if (source.text().stripLeading().startsWith("{")) {
       return source;

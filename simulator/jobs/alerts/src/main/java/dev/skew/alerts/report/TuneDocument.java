@@ -82,7 +82,7 @@ public final class TuneDocument {
     return document(report.title(), opening.withTitle(), blocks);
   }
 
-  /** For a pull request: the answer, and the main evidence folded. */
+  /** The report for a pull request: the answer, and the main evidence folded. */
   Document forComment() {
     boolean hasMap = tuning.map().isPresent();
     List<Block> blocks =
@@ -119,7 +119,9 @@ public final class TuneDocument {
     return blocks;
   }
 
-  /** For a browser: every detail and figure, folded except for the start of the answer. */
+  /**
+   * The report for a browser: every detail and figure, folded except for the start of the answer.
+   */
   Document forPage() {
     if (!isDetailed) {
       return new TuneDocument(report, /* isDetailed= */ true, isWritten).forPage();

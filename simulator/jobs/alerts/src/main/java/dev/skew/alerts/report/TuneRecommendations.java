@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * as YAML with the evidence in comments.
  */
 final class TuneRecommendations {
-  /** Of each kind of change, unless all are asked for. */
+  /** The most changes of each kind that are listed, unless all are asked for. */
   private static final Limit CHANGES = new Limit(10);
 
   private static final String NOT_WRITTEN = "--write leaves this out: ";

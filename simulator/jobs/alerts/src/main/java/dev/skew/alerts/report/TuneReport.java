@@ -43,7 +43,7 @@ import java.util.stream.Collectors;
  * @param plan empty if the user chose the scenarios
  * @param proposal a profile under which more rules can be tested
  * @param commands empty without a map, and on a server
- * @param examples by fault of the map, the run that shows it best
+ * @param examples the run that best shows each fault of the map
  * @param wiring the audit of the monitoring files, if there is one
  * @param templates the templates of Helm charts from which rules were read
  */
@@ -245,7 +245,7 @@ public record TuneReport(
         .toList();
   }
 
-  /** Empty if the user's profile has all of the bindings, marked as assumed. */
+  /** Returns an empty string if the user's profile has all of the bindings, marked as assumed. */
   static String confirmingProfile(List<AssumedBinding> bindings) {
     String entries =
         bindings.stream()

@@ -42,7 +42,7 @@ public record HistoryExport(
    */
   public record Result(Optional<String> text, int tests, List<String> omissions) {}
 
-  /** One for each rule that was tested on history, in file order. */
+  /** One export for each rule that was tested on history, in file order. */
   public static List<HistoryExport> allOf(Tuning tuning, Version version) {
     Set<String> taken = new HashSet<>(); // never iterated
     List<HistoryExport> all = new ArrayList<>();

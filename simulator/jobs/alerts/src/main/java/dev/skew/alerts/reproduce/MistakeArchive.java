@@ -44,7 +44,8 @@ public final class MistakeArchive implements MistakeExport.Destination {
   /**
    * Packs the tests of history, which are small, and then repeats the run of each mistake.
    *
-   * @param rules with the names under which the tests load them, usually {@link #RULE_FILE}
+   * @param rules the rules, with the names under which the tests load them, usually {@link
+   *     #RULE_FILE}
    * @param fullBytes the size from which further files are left out, each with a warning
    */
   public static byte[] of(

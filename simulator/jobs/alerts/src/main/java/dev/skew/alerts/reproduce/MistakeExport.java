@@ -20,7 +20,7 @@ import java.util.Set;
  * A missed fault or a false positive as a promtool test and an OpenMetrics file, which reproduce it
  * without Skew.
  *
- * @param name of its files, without an extension
+ * @param name the name of its files, without an extension
  * @param trial its run, under the names that the rules select
  */
 public record MistakeExport(String name, String description, TuningTrial trial) {

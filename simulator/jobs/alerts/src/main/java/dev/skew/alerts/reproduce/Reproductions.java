@@ -61,7 +61,8 @@ public final class Reproductions {
   }
 
   /**
-   * One for each distinct run that a scenario file can express. The gaps of a map come first.
+   * One reproduction for each distinct run that a scenario file can express. The gaps of a map come
+   * first.
    *
    * @param scenarioTexts the file from which the runs of each scenario derive, by name
    */

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param name the display name
  * @param strengths flags or the names of sizes, weakest first
  * @param targets node selectors, smallest first, or components
- * @param commands by target, then by strength
+ * @param commands the commands, by target, then by strength
  * @param every the interval at which the command repeats; empty if it runs once
  */
 record FaultKind(
@@ -29,7 +29,7 @@ record FaultKind(
   /**
    * A fault whose variants differ in flags.
    *
-   * @param command without flags, such as {@code chaos node slow}
+   * @param command the command, without flags, such as {@code chaos node slow}
    * @param targetFlag the flag that takes a target
    */
   FaultKind(

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param name the scenario name
  * @param kinds the fault kinds
- * @param faults as timeline entries
+ * @param faults the faults, as timeline entries
  * @param isMinimal false if the search ended before minimizing it
  * @param runs how many runs found it
  * @param firstRun the first such run, from 1

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
  * The inputs that determine one run of a search.
  *
  * @param seconds the run's length
- * @param faults in any order
+ * @param faults the faults, in any order
  */
 record Schedule(ScenarioTemplate template, long seed, int seconds, List<ScheduledFault> faults) {
 

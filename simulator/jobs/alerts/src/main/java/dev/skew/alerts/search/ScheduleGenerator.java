@@ -15,7 +15,6 @@ record ScheduleGenerator(List<FaultKind> kinds, int seconds) {
 
   private static final int MAX_FAULTS = 4;
 
-  /** Generates new faults. */
   List<ScheduledFault> generate(RandomSource random) {
     List<FaultKind> swarm = kinds.stream().filter(each -> random.nextBoolean(0.5)).toList();
     List<FaultKind> choice = swarm.isEmpty() ? kinds : swarm;

@@ -8,13 +8,13 @@ import dev.skew.rehearse.meter.Units;
  *
  * @param strength index into the kind's strengths
  * @param target index into the kind's targets
- * @param atSeconds from the start of the run
- * @param durationSeconds at least 1
+ * @param atSeconds the time from the start of the run
+ * @param durationSeconds the duration, at least 1
  */
 record ScheduledFault(
     FaultKind kind, int strength, int target, int atSeconds, int durationSeconds) {
 
-  /** In a command that ends the fault itself. */
+  /** The placeholder for the duration, in a command that ends the fault itself. */
   static final String DURATION = "${duration}";
 
   ScheduledFault withStrength(int other) {

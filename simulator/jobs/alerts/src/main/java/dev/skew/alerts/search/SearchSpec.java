@@ -16,7 +16,7 @@ import java.util.Set;
  * @param rulesName their display name
  * @param grace how long an SLO violation may last without a page
  * @param runs how many schedules to try
- * @param seed of the first run and of the search itself
+ * @param seed the seed of the first run and of the search itself
  * @param routing the user's configuration, which a page must pass
  */
 public record SearchSpec(

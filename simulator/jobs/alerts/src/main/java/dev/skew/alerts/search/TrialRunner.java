@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs schedules, each as the file that a user would run.
  *
- * @param alerting without rules if no property needs alerts
+ * @param alerting the alerting, without rules if no property needs alerts
  */
 record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringProfile profile) {
 
@@ -40,7 +40,9 @@ record TrialRunner(SimulationRunner runner, AlertingConfig alerting, MonitoringP
     }
   }
 
-  /** Empty if a fault or an expectation needs more nodes or time than the schedule has left. */
+  /**
+   * Returns empty if a fault or an expectation needs more nodes or time than the schedule has left.
+   */
   Optional<SearchTrial> runResized(Schedule schedule, List<String> expectations) {
     String text = schedule.scenario("search", expectations);
     try {

@@ -49,7 +49,7 @@ final class HistoryEvidence {
   /**
    * What the history shows.
    *
-   * @param studies of the user's rules, by the index of their set
+   * @param studies the studies of the user's rules, by the index of their set
    */
   record Findings(History history, TrialOutcome outcome, Map<Integer, HistoryStudy> studies) {}
 

@@ -40,12 +40,12 @@ import java.util.stream.Stream;
  * @param virtualMillis their total duration
  * @param overall all rules together; any of them may detect a fault
  * @param fastestRules the rule that detects each fault first
- * @param rules in file order
+ * @param rules the rules, in file order
  * @param groups the independent groups of rules; one, unless the rules select several namespaces
  * @param notified the notifications to all receivers
  * @param receivers the notifications by receiver name
  * @param against another version of the file, on the same runs
- * @param detectionErrors in the order of the runs
+ * @param detectionErrors the detection errors, in the order of the runs
  * @param paged the notifications that page
  * @param baseline the routine events that were run
  * @param notes about the result as a whole
@@ -168,7 +168,6 @@ public record Tuning(
         .map(RuleTuning::name);
   }
 
-  /** The additions of all groups. */
   public List<Addition> additions() {
     return groups.stream().flatMap(each -> each.additions.stream()).toList();
   }
@@ -190,7 +189,7 @@ public record Tuning(
    * The result for one rule.
    *
    * @param name unique in the file
-   * @param score of the firings that its verdict lets count
+   * @param score the score of the firings that its verdict lets count
    * @param silence why it never fired; empty if it did
    * @param sweep the scores of its settings
    * @param advice empty if no setting is better on both halves of the seeds
@@ -216,7 +215,7 @@ public record Tuning(
       Optional<RuleHistory> history)
       implements TeamRule {
 
-    /** Without the advice and the verdict that further runs could change. */
+    /** A copy without the advice and the verdict that further runs could change. */
     RuleTuning unfinished() {
       Verdict known = facts.proof().isPresent() ? verdict : Judge.unfinished(verdict);
       SettingSweep none = SettingSweep.of(sweep.tried().subList(0, 1), Optional.empty());
@@ -304,7 +303,6 @@ public record Tuning(
           || fault().filter(fault -> plan.isAimedAt(alert.rule(), fault)).isPresent();
     }
 
-    /** A short description. */
     public String description() {
       return fault().map(each -> "missed " + each.label()).orElse("false positive");
     }

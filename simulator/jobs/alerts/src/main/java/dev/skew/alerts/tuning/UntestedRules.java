@@ -37,9 +37,7 @@ public final class UntestedRules {
     return all;
   }
 
-  /**
-   * Of the rules that the simulation could not test, those that the history did not test either.
-   */
+  /** The rules that neither the simulation nor the history could test. */
   public static List<UntestedRule> despiteHistory(List<UntestedRule> unsimulated, Tuning tuning) {
     Map<String, RuleTuning> studied =
         tuning.rules().stream()

@@ -17,7 +17,7 @@ public record WorkTree(Path root) {
         .map(WorkTree::new);
   }
 
-  /** Empty for a path outside. */
+  /** Returns empty for a path outside. */
   Optional<Path> relativize(Path path) {
     return Optional.of(path.toAbsolutePath().normalize())
         .filter(each -> each.startsWith(root))

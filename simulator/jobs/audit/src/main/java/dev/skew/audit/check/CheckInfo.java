@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Describes a check for reports and the reference, and creates its findings.
  *
- * @param name in kebab-case; users silence findings by it
+ * @param name the name, in kebab-case; users silence findings by it
  * @param stages the stages that its findings can break. A check without any reports only notes.
  * @param help what it finds, in Markdown
  * @param page explains the check; a path in the distribution

@@ -23,7 +23,10 @@ public final class AuditDocument {
 
   private AuditDocument() {}
 
-  /** With {@code isVerbose}, also lists every alert and the known and silenced findings. */
+  /**
+   * Builds the report of an audit. A verbose one also lists every alert and the known and silenced
+   * findings.
+   */
   public static Document of(Audit audit, boolean isVerbose) {
     List<Block> blocks = new ArrayList<>();
     String title = audit.baseline().isPresent() ? "New findings" : "Findings";

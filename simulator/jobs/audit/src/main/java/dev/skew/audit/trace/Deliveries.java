@@ -64,7 +64,7 @@ final class Deliveries {
     return isCertain ? List.of() : List.of(TreeWalk.lackOf(presumed));
   }
 
-  /** For an alert that relabeling drops only with some labels. */
+  /** Whether an alert survives relabeling that drops it only with some labels. */
   private static Conclusion survival(List<PartialLabels> fired, PrometheusServer server) {
     boolean isKept =
         fired.stream()
@@ -78,7 +78,7 @@ final class Deliveries {
             Doubt.LABEL_VALUES, server.origin().says("its alert relabeling may drop the alert"));
   }
 
-  /** For a rule whose server is not known. */
+  /** Routes the alerts of a rule whose server is not known. */
   Delivery route(List<PartialLabels> fired, Alertmanager alertmanager) {
     return route(
         fired.stream().map(PartialLabels::opened).toList(), List.of(), alertmanager, false);

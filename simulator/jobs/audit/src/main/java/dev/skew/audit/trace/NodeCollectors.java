@@ -23,8 +23,8 @@ record NodeCollectors(Hosts hosts) {
       Map.of("load", "loadavg", "memory", "meminfo", "disk", "diskstats");
 
   /**
-   * Empty unless the collector is off at every target. Another Compose file can change the flags,
-   * so this is a warning.
+   * Returns empty unless the collector is off at every target. Another Compose file can change the
+   * flags, so this is a warning.
    */
   Optional<Presence> check(String metric, List<Scrape> exporting) {
     Matcher subsystem = SUBSYSTEM.matcher(metric);

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * Rules with the servers that may evaluate them.
  *
- * @param isLoaded by any server, including one that the inputs only hint at
+ * @param isLoaded whether any server loads it, including one that the inputs only hint at
  * @param isLeftOut whether it seems to be meant for known servers, none of which loads it
  */
 public record PlacedUnit(

@@ -66,7 +66,7 @@ public record Presence(Conclusion conclusion, Reliance reliance, Optional<Gap> g
     return new Presence(conclusion, sources, gap);
   }
 
-  /** For operands that are both needed. */
+  /** Combines operands that are both needed. */
   public Presence and(Presence other) {
     Presence weaker = other.rank() < rank() ? other : this;
     Conclusion both =
@@ -74,7 +74,7 @@ public record Presence(Conclusion conclusion, Reliance reliance, Optional<Gap> g
     return new Presence(both, reliance.and(other.reliance), weaker.gap);
   }
 
-  /** For alternatives. */
+  /** Combines alternatives, of which one is enough. */
   public Presence or(Presence other) {
     return anyOf(List.of(this, other));
   }

@@ -71,8 +71,8 @@ final class RecordedLabels {
   }
 
   /**
-   * For a selector that no rule {@link #mayWrite}. Empty if no rule records its metric, or if it
-   * probably means other rules, as with a metric that each service records under its own label.
+   * Explains a selector that no rule {@link #mayWrite}. Empty if no rule records its metric, or if
+   * it probably means other rules, as with a metric that each service records under its own label.
    */
   Optional<Presence> explain(VectorSelector selector) {
     String metric = selector.metric();

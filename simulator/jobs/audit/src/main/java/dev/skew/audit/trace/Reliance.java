@@ -16,10 +16,10 @@ public sealed interface Reliance {
     EACH
   }
 
-  /** On one part. */
+  /** A reliance on one part. */
   record Single(Part part) implements Reliance {}
 
-  /** On several things. A group without members needs nothing. */
+  /** A reliance on several things. A group without members needs nothing. */
   record Group(Need need, List<Reliance> members) implements Reliance {}
 
   static Reliance on(Part part) {

@@ -21,7 +21,7 @@ public record RoutedAlert(Trace trace, Router router, Delivery.Variant variant) 
     return trace.alert();
   }
 
-  /** As Alertmanager gets them. */
+  /** The labels as Alertmanager gets them. */
   public PartialLabels labels() {
     return variant.labels();
   }

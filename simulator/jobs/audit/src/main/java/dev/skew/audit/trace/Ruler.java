@@ -131,7 +131,7 @@ public final class Ruler {
         : series.find(selector);
   }
 
-  /** Empty if the recording rules say nothing about the selected series. */
+  /** Returns empty if the recording rules say nothing about the selected series. */
   private Optional<Presence> presenceOfRecords(VectorSelector selector) {
     List<LabelMatcher> wanted = recordedLabels.decidedIn(selector);
     List<Presence> written =

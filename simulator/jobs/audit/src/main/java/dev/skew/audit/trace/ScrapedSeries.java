@@ -295,7 +295,7 @@ public final class ScrapedSeries implements SeriesLookup {
     return dropped(best, metric, "metric", evidence);
   }
 
-  /** Empty unless each job removes a label that the selector needs. */
+  /** Returns empty unless each job removes a label that the selector needs. */
   private Optional<Presence> withoutDroppedLabel(VectorSelector selector, Sources best) {
     if (!relabelsMetrics) {
       return Optional.empty();

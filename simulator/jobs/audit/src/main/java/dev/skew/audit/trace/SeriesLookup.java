@@ -15,7 +15,8 @@ import java.util.Set;
 /** What is known about the series that a server does not compute itself. */
 public interface SeriesLookup {
   /**
-   * For the series of an unknown source. Exporters and service discovery often set these labels.
+   * The labels assumed for the series of an unknown source. Exporters and service discovery often
+   * set these labels.
    */
   PartialLabels ANY_SERIES =
       PartialLabels.ANY.withUnknown(
@@ -53,7 +54,10 @@ public interface SeriesLookup {
         }
       };
 
-  /** Like {@link #ANY_SERIES}. A team sets an external label because its series lack that label. */
+  /**
+   * The labels of {@link #ANY_SERIES}, without the server's external labels. A team sets an
+   * external label because its series lack that label.
+   */
   static PartialLabels anySeriesOf(PrometheusServer server) {
     Set<String> names = ANY_SERIES.names();
     names.removeAll(server.alerting().externalLabels().names());
@@ -63,14 +67,14 @@ public interface SeriesLookup {
   Presence find(VectorSelector selector);
 
   /**
-   * For a name of the form of a recorded metric that no known rule records, which only a running
-   * server can settle.
+   * Looks up a name that has the form of a recorded metric, but that no known rule records. Only a
+   * running server can settle that.
    */
   default Presence findUnrecorded(VectorSelector selector, Presence fromRules) {
     return fromRules;
   }
 
-  /** For series that the recording rules of their metric do not seem to write. */
+  /** Looks up series that the recording rules of their metric do not seem to write. */
   default Presence findRecorded(VectorSelector selector, Presence fromRules) {
     return fromRules;
   }

@@ -74,7 +74,7 @@ record SeriesRequest(
         .toList();
   }
 
-  /** For a target whose labels do not contradict the matchers. */
+  /** How well a target fits, given that its labels do not contradict the matchers. */
   Fit fitOf(Scrape scrape, RulePlaces rules) {
     List<LabelMatcher> onJob = onJob();
     boolean hasJob = onJob.stream().allMatch(each -> isSatisfied(each, scrape));

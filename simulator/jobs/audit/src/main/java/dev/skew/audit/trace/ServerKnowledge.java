@@ -15,7 +15,7 @@ public interface ServerKnowledge {
 
   List<Alertmanager> alertmanagersOf(PrometheusServer server);
 
-  /** From the files alone. */
+  /** What is known from the files alone. */
   record OfFiles(Wiring wiring, SourceCode code) implements ServerKnowledge {
     @Override
     public RuleLoading rulesOf(PrometheusServer server) {

@@ -19,7 +19,7 @@ import java.util.Optional;
 record StateMetrics(PrometheusServer server, Wiring wiring) {
   private static final String PROGRAM = ExporterCharts.STATE_METRICS;
 
-  /** Empty unless each kube-state-metrics among the targets lacks the metric. */
+  /** Returns empty unless each kube-state-metrics among the targets lacks the metric. */
   Optional<Presence> check(String metric, List<Scrape> scrapes) {
     Optional<String> resource = StateMetricsFlags.resourceOf(metric);
     if (resource.isEmpty() || scrapes.stream().anyMatch(each -> each.program().isRelay())) {

@@ -65,7 +65,7 @@ record StateMetricsFlags(List<String> words, Origin origin, List<Fact> assumptio
   /** Why a metric is left out. */
   record Exclusion(String reason, String fix) {}
 
-  /** As the chart passes them. A key that Skew does not know can change the collectors. */
+  /** The flags that the chart passes. A key that Skew does not know can change the collectors. */
   static StateMetricsFlags ofChart(ConfigFile values, List<Fact> assumptions) {
     List<String> words = new ArrayList<>(texts(values, "extraArgs"));
     if (values.entries().keySet().stream().noneMatch(key -> key.matches("collectors.+"))
@@ -98,7 +98,7 @@ record StateMetricsFlags(List<String> words, Origin origin, List<Fact> assumptio
     return kind.endsWith("s") ? kind + "es" : kind.replaceFirst("y$", "ie") + "s";
   }
 
-  /** Empty if it may export the metric. */
+  /** Returns empty if it may export the metric. */
   Optional<Exclusion> exclusionOf(String metric, String resource) {
     if (words.stream().anyMatch(StateMetricsFlags::mayOverride)) {
       return Optional.empty();

@@ -15,7 +15,7 @@ import dev.skew.observe.promql.PromqlEngine;
  * One way that an alert can take: through one server and one Alertmanager.
  *
  * @param part stands for this way, so that a finding can break only it
- * @param rule as the server loads it
+ * @param rule the rule, as the server loads it
  */
 public record Trace(
     AlertName alert,

@@ -16,7 +16,7 @@ import java.util.Map;
 /**
  * The notifications of a backtest, and the firings that reached nobody.
  *
- * @param notifications with the labels that Alertmanager has for each alert
+ * @param notifications the notifications, with the labels that Alertmanager has for each alert
  * @param pages how many pages they amount to
  */
 public record BacktestDelivery(List<Page> notifications, int pages, List<Blocked> undelivered) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * The end of a rule's data, while the history continues.
  *
- * @param range from the last sample to the end of the history
+ * @param range the period from the last sample to the end of the history
  */
 public record DataLoss(TimeRange range, List<Expr.VectorSelector> selectors) {
 

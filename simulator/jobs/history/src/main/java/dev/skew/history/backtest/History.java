@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Recorded samples of a real system.
  *
  * @param source a file name, or a URL without credentials
- * @param series with staleness markers, including the warm-up before the range
+ * @param series the series, with staleness markers, including the warm-up before the range
  * @param range the time to report on
  * @param gaps when nothing was recorded; rules are not evaluated then
  * @param incomplete when samples may be missing; rules are evaluated but do not count as tested

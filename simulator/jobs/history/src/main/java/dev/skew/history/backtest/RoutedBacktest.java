@@ -69,7 +69,7 @@ public final class RoutedBacktest {
     return ruleSet;
   }
 
-  /** With the external labels of the history. */
+  /** The routing, with the external labels of the history. */
   public Routing routing() {
     return deliveries.routing();
   }

@@ -34,7 +34,10 @@ record ScrapePattern(
    */
   record Stretch(long firstMillis, long lastMillis, long intervalMillis) {}
 
-  /** Also divides the samples where they are further apart than the lookback. */
+  /**
+   * Finds the pattern of a series, and divides its samples where they are further apart than the
+   * lookback.
+   */
   static ScrapePattern of(Series series, long lookbackMillis) {
     Samples samples = Sampling.readAll(series);
     OptionalLong median = Sampling.interval(samples);

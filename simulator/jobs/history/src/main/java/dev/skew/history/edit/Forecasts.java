@@ -36,7 +36,7 @@ public final class Forecasts {
   private static final double BLIND_SIZE = 1;
   private static final double SECOND_CHANGE_SIZE = 1;
 
-  /** For a {@code for} that only just outlasts some noise. */
+  /** The size that an edit gains if its {@code for} only just outlasts some noise. */
   private static final double TIGHT_FOR_SIZE = 0.5;
 
   private static final double FOR_MARGIN = 1.25;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * Lists the edits that silence some episodes of a rule and keep others.
  *
- * @param range of the history in which the episodes are
+ * @param range the range of the history in which the episodes are
  * @param stretch multiplies the gap between the noise and a new threshold
  */
 public record Loosening(Forecasts forecasts, LabelPattern labels, TimeRange range, double stretch) {
@@ -47,7 +47,7 @@ public record Loosening(Forecasts forecasts, LabelPattern labels, TimeRange rang
     return ranked(candidates(noise, kept), noise, kept, allowed);
   }
 
-  /** The same if the budget comes first, and other episodes may be lost for it. */
+  /** The edits that keep the budget, even if other episodes are lost for it. */
   public List<Forecast> editsAtAnyCost(
       List<MarkedEpisode> noise, List<MarkedEpisode> kept, double allowed) {
     return ranked(candidates(noise, List.of()), noise, kept, allowed).stream()

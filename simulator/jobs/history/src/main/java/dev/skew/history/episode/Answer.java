@@ -20,8 +20,8 @@ public record Answer(
    * Bounds on episodes, of which any may be absent.
    *
    * @param starts the time of day at which the condition becomes true
-   * @param shortest of the time for which the condition is true
-   * @param lowest of the worst value
+   * @param shortest the lower bound on the time for which the condition is true
+   * @param lowest the lower bound on the worst value
    */
   public record Likeness(
       Optional<DailyWindow> starts,

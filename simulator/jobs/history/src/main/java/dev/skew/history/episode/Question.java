@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param description when and where they happened, and how large they were
  * @param pages the number of pages that the episodes caused, which is what an answer decides
  * @param pagerTitles the titles of the entries of a pager export at those times
- * @param answers for each mark that decides, what to store if the team chooses it
+ * @param answers what to store for each mark that decides, if the team chooses it
  */
 public record Question(
     Rule.Alerting rule,

@@ -74,7 +74,7 @@ public final class RuleEpisode {
     return peak;
   }
 
-  /** From the first time that it fired until it finally resolved. */
+  /** The period from the first time that it fired until it finally resolved. */
   public TimeRange range() {
     return new TimeRange(
         firings.get(0).fromMillis(), firings.get(firings.size() - 1).untilMillis());
@@ -85,7 +85,7 @@ public final class RuleEpisode {
     return firings.get(0).activeMillis();
   }
 
-  /** From its onset to its end. */
+  /** The time from its onset to its end. */
   public long durationMillis() {
     return range().toMillis() - onsetMillis();
   }

@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 /** Checks requirements on the recorded history. */
 public record HistoryGate(HistoryStudy study, Gate gate) {
 
-  /** Empty if the history says nothing about the requirement. */
+  /** Returns an empty list if the history says nothing about the requirement. */
   public List<RequirementResult> evaluate(Requirement requirement) {
     List<RequirementResult> results = new ArrayList<>(asRecorded(requirement));
     if (requirement.isPerFault()) {

@@ -17,8 +17,8 @@ import java.util.Optional;
  * Selects recorded history. Times stay text, because a relative time refers to the present on a
  * server, and to the last sample in a dump.
  *
- * @param from by default, one day before the end on a server, and the start of a dump
- * @param to by default, the present or the last sample
+ * @param from the start; by default, one day before the end on a server, and the start of a dump
+ * @param to the end; by default, the present or the last sample
  * @param zone the time zone of times without one; UTC by default
  * @param usesRecorded whether the stored output of recording rules is read instead of recomputed
  */
@@ -37,7 +37,7 @@ public record HistoryRequest(
    * A time in which alerts are not false positives.
    *
    * @param location the option or line that states it
-   * @param line in the syntax of {@link IncidentLines}
+   * @param line the line, in the syntax of {@link IncidentLines}
    */
   public record KnownIncident(String location, String line) {}
 

@@ -28,7 +28,10 @@ final class RequestSize {
   private final long first;
   private final long max;
 
-  /** At least 1. It is below {@code min} only for the last part of a range. */
+  /**
+   * The size of the next request, which is at least 1. It is below {@code min} only for the last
+   * part of a range.
+   */
   private long units;
 
   private int successesNeeded;

@@ -76,7 +76,10 @@ final class Shards {
     return false;
   }
 
-  /** Without those that would need quotes, and the name, which a selector must not give twice. */
+  /**
+   * The labels by which to split. It omits those that would need quotes, and the name, which a
+   * selector must not give twice.
+   */
   private List<String> labels(int index, ClosedRange range) {
     return client.labelNames(selector(index), range).stream()
         .filter(label -> label.matches("[a-zA-Z]\\w*"))

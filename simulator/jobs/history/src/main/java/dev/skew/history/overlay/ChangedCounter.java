@@ -19,7 +19,8 @@ final class ChangedCounter implements Series {
   private final List<Term> terms = new ArrayList<>();
 
   /**
-   * @param change from the growth of the source since the fault began, to what is added
+   * @param change the function from the growth of the source since the fault began, to what is
+   *     added
    * @param isOwn whether the source is the recorded form of this counter
    */
   private record Term(Series source, DoubleUnaryOperator change, boolean isOwn) {}

@@ -6,7 +6,8 @@ import dev.skew.observe.time.TimeRange;
 /**
  * A fault that fires a rule.
  *
- * @param history with the fault in its scraped series; stored output of rules is unchanged
+ * @param history the history, with the fault in its scraped series; stored output of rules is
+ *     unchanged
  * @param range when the fault lasts; the rule fires in it
  */
 public record FaultExample(History history, TimeRange range, String description) {}

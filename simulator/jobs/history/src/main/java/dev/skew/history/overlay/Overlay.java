@@ -28,7 +28,7 @@ public final class Overlay {
   private final boolean isAssumed;
 
   /**
-   * @param delays in the largest fault
+   * @param delays the delays in the largest fault
    * @param paging the indexes of the sizes that page, in ascending order
    */
   record Trial(long startMillis, Delays delays, List<Integer> paging) {
@@ -50,7 +50,7 @@ public final class Overlay {
     this.isAssumed = isAssumed;
   }
 
-  /** Such as "failing requests in web". */
+  /** A name such as "failing requests in web". */
   public String name() {
     return effect.title() + " in " + service.name();
   }
@@ -76,17 +76,17 @@ public final class Overlay {
     return trials.stream().anyMatch(each -> !each.paging.isEmpty());
   }
 
-  /** From the start of each fault that fired an alert until it did, shortest first. */
+  /** The times from the start of each fault that fired an alert until it did, shortest first. */
   public List<Double> secondsToFire() {
     return seconds(Delays::fired);
   }
 
-  /** The same until any receiver was notified. */
+  /** The times from the start of each fault until any receiver was notified. */
   public List<Double> secondsToNotify() {
     return seconds(Delays::notified);
   }
 
-  /** The same until the first page. */
+  /** The times from the start of each fault until the first page. */
   public List<Double> secondsToPage() {
     return seconds(Delays::paged);
   }
@@ -100,7 +100,9 @@ public final class Overlay {
     return isAssumed;
   }
 
-  /** False if rules that were not tried may page too, so that the counts are lower bounds. */
+  /**
+   * Returns false if rules that were not tried may page too, so that the counts are lower bounds.
+   */
   public boolean isComplete() {
     return isComplete;
   }

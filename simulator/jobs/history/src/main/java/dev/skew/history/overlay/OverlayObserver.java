@@ -20,7 +20,7 @@ record OverlayObserver(RuleTrials trials, ServiceTrials service) {
   /** A rate is stated with one digit if that changes it by at most this share. */
   private static final double MAX_ROUNDING = 0.05;
 
-  /** Empty if the misses may be due to the faults that were chosen, and not to the rule. */
+  /** Returns empty if the misses may be due to the faults that were chosen, and not to the rule. */
   Optional<RuleResponse> confirmed() {
     if (!trials.missed().isEmpty()
         && (!trials.rule().isWindowFilled() || trials.missesByDesign())) {

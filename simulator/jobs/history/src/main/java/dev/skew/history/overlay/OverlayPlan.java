@@ -32,7 +32,10 @@ final class OverlayPlan {
   /** The largest size, and those on both sides of the smallest that pages. */
   private static final int SIZES_PER_START = 3;
 
-  /** In half hours. The larger ones do not divide a day, so each day has other times. */
+  /**
+   * The steps between start times, in half hours. The larger ones do not divide a day, so each day
+   * has other times.
+   */
   private static final List<Integer> STRIDES = List.of(1, 2, 5, 7, 13, 29);
 
   private static final int PROBES = 3;

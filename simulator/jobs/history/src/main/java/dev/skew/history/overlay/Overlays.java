@@ -122,8 +122,8 @@ public final class Overlays {
   }
 
   /**
-   * One for each service and kind of fault that a rule watches for. Each call tries the smaller
-   * faults again.
+   * One overlay for each service and kind of fault that a rule watches for. Each call tries the
+   * smaller faults again.
    */
   public List<Overlay> list() {
     return services.stream().map(ServiceTrials::overlay).filter(each -> each.trials() > 0).toList();

@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * A series name that counts or times the requests of a service.
  *
- * @param name with the suffix of a histogram
+ * @param name the name, with the suffix of a histogram
  */
 record RequestMetric(String name, Binding binding, Part part, boolean isAssumed) {
 
@@ -32,7 +32,7 @@ record RequestMetric(String name, Binding binding, Part part, boolean isAssumed)
     BUCKET
   }
 
-  /** Empty unless the profile gives the name one such meaning. */
+  /** Returns empty unless the profile gives the name one such meaning. */
   static Optional<RequestMetric> of(String name, MetricSettings settings) {
     Optional<MetricSettings.Entry> entry = settings.entryOf(name);
     if (entry.isPresent()) {

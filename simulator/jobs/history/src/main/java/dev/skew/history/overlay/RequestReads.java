@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 /** Follows expressions through recording rules to the request metrics that they read. */
 final class RequestReads {
 
-  /** Also ends the recursion of a recording rule that reads its own output. */
+  /**
+   * Limits the search, which also ends the recursion of a recording rule that reads its own output.
+   */
   private static final int MAX_STEPS = 1_000;
 
   private final MetricSettings settings;
@@ -77,7 +79,8 @@ final class RequestReads {
   }
 
   /**
-   * Empty if the expression also reads anything else, on which the effect of a fault is unknown.
+   * Returns an empty list if the expression also reads anything else, on which the effect of a
+   * fault is unknown.
    */
   List<RequestRead> of(Expr expression) {
     List<RequestRead> reads = new ArrayList<>();
@@ -118,7 +121,6 @@ final class RequestReads {
     return recordings.readBy(expression);
   }
 
-  /** The request metrics that the rules read. */
   List<RequestMetric> metrics() {
     return metrics.values().stream().flatMap(Optional::stream).toList();
   }

@@ -9,8 +9,9 @@ import java.util.List;
  * How a rule responds to the largest fault that it watches for, on the recorded traffic.
  *
  * @param fault such as "a total outage"
- * @param firedShare of the start times that were tried, from 0 to 1
- * @param medianSeconds from the start of the fault until the rule fires; NaN if it never did
+ * @param firedShare the share of the start times that were tried, from 0 to 1
+ * @param medianSeconds the time from the start of the fault until the rule fires; NaN if it never
+ *     did
  * @param isCoveredByOthers whether it has misses, and rules that are at least as urgent fire in
  *     them
  * @param isAssumed whether the meaning of one of its metrics is a guess
@@ -42,7 +43,7 @@ public record RuleResponse(
         : Behavior.NOT_CONCERNED.seen(sentence);
   }
 
-  /** At which start times the fault fires the rule. */
+  /** The start times at which the fault fires the rule. */
   public enum Reach {
     ALWAYS,
     AT_TIMES,

@@ -46,7 +46,7 @@ final class WatchedTraffic {
             .toList();
   }
 
-  /** For each service that a rule reads. */
+  /** The traffic of each service that a rule reads. */
   static List<WatchedTraffic> of(RequestRule rule) {
     return rule.reads().stream()
         .flatMap(read -> rule.requests().countersOf(read).stream())

@@ -45,7 +45,7 @@ record ValueAxis(double low, double high, double usual, double detail) {
         quantile(all, 0), quantile(all, 1), usual, Math.max(margin, quantile(deviations, 0.75)));
   }
 
-  /** As {@code 0.9995}, {@code 1200} or {@code 2.5M}. */
+  /** Formats a value as {@code 0.9995}, {@code 1200} or {@code 2.5M}. */
   static String label(double value) {
     BigDecimal rounded = new BigDecimal(value, LABEL_DIGITS).stripTrailingZeros();
     double size = Math.abs(value);
@@ -124,7 +124,7 @@ record ValueAxis(double low, double high, double usual, double detail) {
         .filter(Double::isFinite);
   }
 
-  /** Zero if there are no values. */
+  /** Returns zero if there are no values. */
   private static double quantile(double[] values, double rank) {
     double[] sorted = DoubleStream.of(values).sorted().toArray();
     return sorted.length == 0 ? 0 : sorted[(int) (rank * (sorted.length - 1))];

@@ -162,7 +162,7 @@ public final class AnswerReader {
     Optional.ofNullable(fields.get(key)).ifPresent(value -> value.rejectKey(message));
   }
 
-  /** Empty if the key is absent, or if its value is invalid, which is reported. */
+  /** Returns empty if the key is absent, or if its value is invalid, which is reported. */
   private <T> Optional<T> value(String key, String expected, Function<String, T> parser) {
     YamlValue value = fields.get(key);
     if (value == null) {

@@ -28,11 +28,12 @@ import java.util.TreeSet;
  * the files at one interval, and fails if any of them does.
  *
  * @param series the input and the output of the rules
- * @param statuses by checked time, those of the rules that have the name of the tested one
+ * @param statuses the statuses, at each checked time, of the rules that have the name of the tested
+ *     one
  */
 record PromtoolRun(
     PromqlEngine engine, SeriesSource series, NavigableMap<Long, List<RuleStatus>> statuses) {
-  /** Of single rules. More would slow down the team's build. */
+  /** The most evaluations of single rules. More would slow down the team's build. */
   private static final long MAX_EVALUATIONS = 500_000;
 
   static PromtoolRun of(

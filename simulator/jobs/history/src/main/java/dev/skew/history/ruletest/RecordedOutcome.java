@@ -17,7 +17,7 @@ import java.util.OptionalLong;
  * What a rule did in a moment of the history, which its test must show too.
  *
  * @param series the labels of the result series concerned
- * @param checked from the first to the last evaluation that the test may check
+ * @param checked the period from the first to the last evaluation that the test may check
  * @param firedAtMillis empty for a near miss
  * @param storedRecordings the recording rules whose inputs the history lacks
  */

@@ -58,7 +58,7 @@ record TestClock(long originMillis, boolean shiftsTimestamps) {
    * The latest start that keeps the times of evaluations, the steps of subqueries, and the results
    * of functions such as {@code hour()}.
    *
-   * @param needed from the first sample to the last evaluation
+   * @param needed the period from the first sample to the last evaluation
    */
   static TestClock of(AlertInputs inputs, TimeRange needed, long intervalMillis) {
     long period =

@@ -27,7 +27,7 @@ record Baseline(Kind kind, long millis, boolean isRatio) {
   private static final long HOUR_MILLIS = 3_600_000;
   private static final long DAY_MILLIS = 24 * HOUR_MILLIS;
 
-  /** In order of preference: a longer memory keeps an alert firing for longer. */
+  /** The baselines, in order of preference: a longer memory keeps an alert firing for longer. */
   static final List<Baseline> ALL =
       List.of(
           new Baseline(Kind.SAME_TIME, DAY_MILLIS, true),

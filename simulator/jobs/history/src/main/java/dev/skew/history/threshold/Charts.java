@@ -35,7 +35,7 @@ final class Charts {
     this.trials = trials;
   }
 
-  /** One for the rule as it is, and one more if the recommendation leaves out series. */
+  /** One chart for the rule as it is, and one more if the recommendation leaves out series. */
   List<ThresholdChart> marking(Optional<Trial> recommended) {
     return Stream.concat(Stream.of(trials.current()), recommended.stream())
         .map(each -> sweepOf(each.edit()))
@@ -45,7 +45,7 @@ final class Charts {
         .toList();
   }
 
-  /** Empty for a rule with a minimum, which no chart shows. */
+  /** Returns empty for a rule with a minimum, which no chart shows. */
   Optional<Sweep.Setting> settingOf(Trial trial) {
     return sweepOf(trial.edit()).settingOf(trial.rule());
   }

@@ -20,9 +20,9 @@ import java.util.List;
  * @param routed scores each rule by its own episodes
  * @param incidents the incidents that are listed or that an answer calls real, if they could be
  *     caught
- * @param rules in the order of the alerts
+ * @param rules the rules, in the order of the alerts
  * @param fired all rules together
- * @param notified the same, counting only the alerts that reached a receiver, when they did
+ * @param notified the tally of only the alerts that reached a receiver, when they did
  * @param paged all rules together, counting only pages
  */
 public record HistoryStudy(
@@ -77,7 +77,10 @@ public record HistoryStudy(
         .anyMatch(each -> each.isTested() && each.verdict().kind() != Verdict.Kind.NOT_TESTED);
   }
 
-  /** In order of time. Of those that overlap, the first stands for the others. */
+  /**
+   * The probable incidents, in order of time. Of those that overlap, the first stands for the
+   * others.
+   */
   public List<ProbableIncident> probableIncidents() {
     List<ProbableIncident> distinct = new ArrayList<>();
     for (ProbableIncident each :

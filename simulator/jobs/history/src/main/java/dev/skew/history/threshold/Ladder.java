@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param exclusion a negative matcher for the series that are left out
  * @param values what the tracks are read from
  * @param sign 1 if higher tracks are worse, and -1 if lower ones are
- * @param rungs from the most to the least sensitive
- * @param profile of the values that the thresholds apply to
+ * @param rungs the rungs, from the most to the least sensitive
+ * @param profile the profile of the values that the thresholds apply to
  */
 record Ladder(
     Optional<LabelMatcher> exclusion,

@@ -166,7 +166,10 @@ record Moments(
         .findFirst();
   }
 
-  /** From shortly before a condition became true until shortly after the rule's {@code for}. */
+  /**
+   * The period from shortly before a condition became true until shortly after the rule's {@code
+   * for}.
+   */
   private TimeRange around(long pendingMillis) {
     long margin = MARGIN_STEPS * RecordedValues.finestStepMillis(context.result().group());
     return new TimeRange(pendingMillis - margin, pendingMillis + trial.rule().forMillis() + margin);

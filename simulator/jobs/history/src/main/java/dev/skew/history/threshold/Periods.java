@@ -20,7 +20,7 @@ public record Periods(TimeRange whole, long laterFromMillis) {
     return new TimeRange(whole.fromMillis(), laterFromMillis);
   }
 
-  /** Empty if nothing is held out. */
+  /** Returns empty if nothing is held out. */
   public Optional<TimeRange> later() {
     return Optional.of(new TimeRange(laterFromMillis, whole.toMillis()))
         .filter(each -> each.millis() > 0);

@@ -35,7 +35,7 @@ final class Prominence {
   private final TimeRanges outside;
   private final List<Extent> inIncidents;
 
-  /** For each hour of the history, its time outside incidents. */
+  /** The extent of each hour of the history, outside incidents. */
   private final List<Extent> byHour;
 
   /** Scans tracks, whose values times the sign are compared with the cut. */

@@ -55,7 +55,7 @@ final class RecordedValues {
   /**
    * Records the rank of the last condition that is true, counted from 1.
    *
-   * @param conditions from the most to the least sensitive
+   * @param conditions the conditions, from the most to the least sensitive
    */
   static RecordedValues ofRanks(RuleContext context, List<Expr> conditions) {
     return read(

@@ -106,7 +106,10 @@ final class RoughScorecard {
     intervalMillis = Math.max(MIN_INTERVAL_MILLIS, alert.grouping.intervalMillis());
   }
 
-  /** Only for figures that are marked as estimates. It does not tell undecided pages from noise. */
+  /**
+   * The estimate as a tally, only for figures that are marked as estimates. It does not tell
+   * undecided pages from noise.
+   */
   Tally unmeasured() {
     return catches.tally(range, (int) falsePageTimes().count(), 0, tested.millisWithin(range));
   }

@@ -16,9 +16,9 @@ import java.util.Optional;
  * What the history says about one rule.
  *
  * @param questions about its undecided episodes
- * @param verdict from the history alone
+ * @param verdict the verdict from the history alone
  * @param recorded what really fired, if the history has the alert's {@code ALERTS} series
- * @param response to faults that were laid over the recorded traffic
+ * @param response the response to faults that were laid over the recorded traffic
  * @param search empty if the rule has no data or cannot be varied
  */
 public record RuleHistory(
@@ -38,7 +38,7 @@ public record RuleHistory(
    * @param options the rule as it is, and then settings that show the trade-off
    * @param proposals the best first; a later one is for when the first would collide with another
    *     tier
-   * @param illustrations of the rule as it is, and then of each proposal
+   * @param illustrations the illustrations of the rule as it is, and then of each proposal
    */
   public record SearchResult(
       double usualValue,

@@ -42,7 +42,7 @@ record RuleValues(Optional<RuleLimit> limit, RecordedValues recorded, ValueProfi
         && Double.isInfinite(profile.extreme(true));
   }
 
-  /** NaN without a threshold. */
+  /** Returns NaN without a threshold. */
   double usual() {
     return limit.isPresent() ? profile.usual() : Double.NaN;
   }

@@ -19,7 +19,7 @@ record StandOuts(List<Episode> incidents, double usual, double background, doubl
   /** How many times further from the usual value than anything else a single incident must go. */
   static final double CLEAR = 3;
 
-  /** The same if several incidents do. */
+  /** How many times further from the usual value than anything else several incidents must go. */
   private static final double REPEATED = 1.5;
 
   /** A single incident must also use up this share of the distance to the rule's threshold. */

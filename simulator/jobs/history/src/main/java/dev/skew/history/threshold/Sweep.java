@@ -87,7 +87,7 @@ final class Sweep {
     return durations;
   }
 
-  /** Empty unless the version of the rule is one of its settings. */
+  /** Returns empty unless the version of the rule is one of its settings. */
   Optional<Setting> settingOf(Rule.Alerting version) {
     return Optional.of(
             new Setting(
@@ -95,14 +95,14 @@ final class Sweep {
         .filter(each -> each.rung >= 0 && each.duration >= 0);
   }
 
-  /** From the most to the least sensitive. */
+  /** The settings with a duration, from the most to the least sensitive. */
   List<Setting> withDuration(int duration) {
     return IntStream.range(0, cards.length)
         .mapToObj(rung -> new Setting(this, rung, duration))
         .toList();
   }
 
-  /** From the shortest to the longest. */
+  /** The settings with a threshold, from the shortest to the longest. */
   List<Setting> withRung(int rung) {
     return IntStream.range(0, durations.size())
         .mapToObj(duration -> new Setting(this, rung, duration))

@@ -39,7 +39,9 @@ final class Tightening {
     this.prominence = new Prominence(context, uncaught, tracks, values.sign(), values.cut());
   }
 
-  /** Empty unless an incident of a period, which begins with the history, stands out in it. */
+  /**
+   * Returns empty unless an incident of a period, which begins with the history, stands out in it.
+   */
   Optional<Gain> in(TimeRange period) {
     return byThreshold(period).or(() -> byDuration(period));
   }

@@ -21,7 +21,6 @@ final class Track {
     return firstMillis + index * stepMillis;
   }
 
-  /** The number of values before a time. */
   int countBefore(long atMillis) {
     return (int)
         Math.max(0, Math.min(values.length, -Math.floorDiv(firstMillis - atMillis, stepMillis)));

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * An edit that the rule engine has evaluated on the history.
  *
- * @param result of the rule that would be written
+ * @param result the result of the rule that would be written
  * @param lost the episodes other than noise that it gives up
  */
 record Trial(Edit edit, RuleResult result, Scorecard card, List<MarkedEpisode> lost) {

@@ -65,7 +65,7 @@ final class ValueProfile {
       return sorted.length == 0;
     }
 
-    /** NaN if there are no values. */
+    /** Returns NaN if there are no values. */
     double quantile(double share) {
       return isEmpty() ? Double.NaN : sorted[(int) Math.round(share * (sorted.length - 1))];
     }

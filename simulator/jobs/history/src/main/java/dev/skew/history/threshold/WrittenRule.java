@@ -18,7 +18,7 @@ import java.util.Optional;
 /**
  * Observes what a rule that has data in the history did, as it is written.
  *
- * @param tally with the incidents that it should have caught
+ * @param tally the tally, with the incidents that it should have caught
  * @param gain what a tighter setting would catch
  */
 record WrittenRule(
@@ -79,7 +79,7 @@ record WrittenRule(
     return tally.text(MarkedEpisode.count(open)) + pattern.orElse("");
   }
 
-  /** Empty if the rule keeps its budget, whatever its undecided episodes were. */
+  /** Returns empty if the rule keeps its budget, whatever its undecided episodes were. */
   static Optional<Behavior> ofNoise(RuleMarks marks, Tally tally, SearchPolicy policy) {
     if (!tally.isWithin(policy.pagesPerWeek())) {
       return Optional.of(Behavior.FALSE_ALARMS);

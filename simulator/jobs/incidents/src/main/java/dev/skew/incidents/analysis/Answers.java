@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /**
  * The answers to {@link Questions}. Each is present if it was asked for.
  *
- * @param whatIf of the shift or of the action items
+ * @param whatIf the outcome of the shift or of the action items
  * @param regressionCheck the text of a scenario
  */
 public record Answers(

@@ -83,7 +83,7 @@ public record Check(
         times);
   }
 
-  /** Without the assumptions. */
+  /** The comparison, without the assumptions. */
   public ReplayCheck comparison() {
     var known = Stream.of(ReplayCheck.Result.values()).filter(each -> each.label().equals(result));
     return new ReplayCheck(known.findFirst().orElseThrow(), summary, rows, times);

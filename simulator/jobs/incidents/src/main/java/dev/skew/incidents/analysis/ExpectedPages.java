@@ -39,7 +39,7 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
    */
   record Bound(long alerts, List<String> metrics, long endSeconds) {}
 
-  /** One for each new alert or, without any, one for the first page of the team's rules. */
+  /** One bound for each new alert or, without any, one for the first page of the team's rules. */
   List<Bound> bounds() {
     List<NewAlert> added = tested.variant().item().changes(NewAlert.class);
     if (added.isEmpty()) {
@@ -141,7 +141,7 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
         .filter(each -> each.fromNanos() >= startSeconds() * SimTime.SECOND);
   }
 
-  /** From when pages count. */
+  /** The time from which pages count. */
   long startSeconds() {
     return tested.replay().faultNanos() / SimTime.SECOND;
   }

@@ -116,7 +116,10 @@ record ItemReplay(
                 .forEach(edit::pageAlsoOn));
   }
 
-  /** As {@link #with}, but its text runs without the new rules, and waits for their conditions. */
+  /**
+   * Applies an item as {@link #with} does, but the saved text runs without the new rules, and waits
+   * for their conditions.
+   */
   ItemVariant savedWith(ActionItem item) {
     return with(
         item,

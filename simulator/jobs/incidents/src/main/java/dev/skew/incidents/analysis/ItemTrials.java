@@ -49,7 +49,7 @@ final class ItemTrials {
   /**
    * Starts from the first run as it happened.
    *
-   * @param recordedPage in seconds after the first fault
+   * @param recordedPage the time of the recorded page, in seconds after the first fault
    * @param acceptsBuiltInRules whether the user has chosen them to compare a new alert with
    * @param consequences the names of the steps that are known to come from the faults
    */
@@ -101,7 +101,7 @@ final class ItemTrials {
     return complete(variant(item), new TreeMap<>());
   }
 
-  /** As {@link #test}, but gives up after one seed if that shows no gain. */
+  /** Tests an item as {@link #test} does, but gives up after one seed if that shows no gain. */
   ItemResult screen(ActionItem item) {
     ItemVariant variant = variant(item);
     // Not every seed loses writes, and only one that does can show that they are saved.

@@ -44,7 +44,7 @@ record MonitoredRun(
     ServedRequests served,
     RunRequest request) {
 
-  /** With the built-in rules. */
+  /** Runs an incident with the built-in rules. */
   static MonitoredRun of(Incident incident, RunRequest request, SimulationRunner runner) {
     AlertingConfig rules = AlertingConfig.of(request.scenario().builtInRules());
     return of(incident.document().recorded(), request, rules, runner);

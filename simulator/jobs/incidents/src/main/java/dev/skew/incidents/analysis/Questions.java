@@ -91,7 +91,9 @@ public record Questions(
         + (ruleCheck.isPresent() ? RuleCheck.RUNS : 0);
   }
 
-  /** The same for a given scenario, whose steps each answer checks. */
+  /**
+   * The most simulations that the answers take on a given scenario, whose steps each answer checks.
+   */
   int runs(Scenario scenario) {
     long checks =
         Stream.of(chartsReplay, shift.isPresent() || items.compares(), ruleCheck.isPresent())

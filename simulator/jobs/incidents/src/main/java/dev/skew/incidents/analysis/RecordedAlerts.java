@@ -26,7 +26,8 @@ record RecordedAlerts(Incident incident, long faultNanos) {
   }
 
   /**
-   * Of the rows that say that an alert fired, the first after the fault, or else the first of all.
+   * The delay of the first row after the fault that says that an alert fired, or else of the first
+   * such row.
    */
   Optional<Double> delayOf(String alert) {
     Timeline timeline = incident.content().timeline();
@@ -46,7 +47,7 @@ record RecordedAlerts(Incident incident, long faultNanos) {
         Documents.nanos(event.offset()) - incident.clock().offsetNanos(faultNanos));
   }
 
-  /** Empty unless the record or the draft says that users were affected. */
+  /** Returns empty unless the record or the draft says that users were affected. */
   Optional<Double> impactDelay() {
     return Optional.ofNullable(incident.document().impact())
         .filter(impact -> !impact.service().isEmpty())

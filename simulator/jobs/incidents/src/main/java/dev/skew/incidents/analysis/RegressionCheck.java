@@ -201,7 +201,7 @@ final class RegressionCheck {
         .findFirst();
   }
 
-  /** From the first fault to shortly after a timestamp. */
+  /** A window from the first fault to shortly after a timestamp. */
   private String window(long millis) {
     long end =
         Math.min(

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Moves the response to an incident.
  *
- * @param sooner in the incident's own time; negative for later
+ * @param sooner the shift, in the incident's own time; negative for later
  * @param changes the IDs of the changes to move; empty for those of the recorded response
  */
 public record Shift(Duration sooner, Optional<List<String>> changes) {

@@ -24,8 +24,8 @@ public record StepInterval(
   private static final int TOLERANCE_PERCENT = 25;
 
   /**
-   * One for each step that has both times. It counts from the step that it follows, or else from
-   * the one above it.
+   * One interval for each step that has both times. It counts from the step that it follows, or
+   * else from the one above it.
    */
   static List<StepInterval> of(Story story, List<StepResult> results) {
     List<StepInterval> intervals = new ArrayList<>();
@@ -52,7 +52,7 @@ public record StepInterval(
     return Optional.empty();
   }
 
-  /** Negative for the first step. */
+  /** Returns a negative number for the first step. */
   private static int predecessor(Story story, int index) {
     return story
         .steps()
@@ -99,7 +99,7 @@ public record StepInterval(
         step + " after " + since, text(recorded), text(simulated), text(tolerance()), agrees());
   }
 
-  /** As in "page comes 1m after disk, not 20m". */
+  /** Describes the difference, as in "page comes 1m after disk, not 20m". */
   String difference() {
     return "%s comes %s after %s, not %s".formatted(step, text(simulated), since, text(recorded));
   }

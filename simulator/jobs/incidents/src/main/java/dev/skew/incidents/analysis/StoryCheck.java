@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 /**
  * What a replay has reproduced of the steps of its incident.
  *
- * @param steps also the rows of the record that no step covers
+ * @param steps the steps, and also the rows of the record that no step covers
  * @param consequences the names of the steps that emerge, and are missed in a run without faults
  * @param isChecked whether any step says what the run must show
  * @param intervals between the steps that have a recorded and a simulated time
@@ -131,7 +131,7 @@ public record StoryCheck(
   /**
    * Adds the rows that no step stands for, each before the first step that was recorded later.
    *
-   * @param timeOfRow on the clock of the scenario
+   * @param timeOfRow the time of a row on the clock of the scenario
    */
   public StoryCheck withRows(Timeline timeline, Function<Row, Instant> timeOfRow) {
     List<StepResult> all = new ArrayList<>(steps);

@@ -8,7 +8,7 @@ import java.util.List;
  * The monitoring under which rules and action items are tested.
  *
  * @param scenario the incident's scenario with the team's monitoring profile
- * @param notes on the files, which a rule check repeats
+ * @param notes the notes on the files, which a rule check repeats
  */
 public record TeamMonitoring(
     Scenario scenario, AlertingConfig alerting, Origin origin, List<String> notes) {

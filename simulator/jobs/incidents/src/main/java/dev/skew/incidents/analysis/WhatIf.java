@@ -33,10 +33,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The incident as it happened, compared with a run in which the response comes sooner or later.
  *
- * @param sooner in seconds of the incident's own time; negative for later
+ * @param sooner the shift, in seconds of the incident's own time; negative for later
  * @param verdict null in a result of an earlier release, as is the check
- * @param check of the run as it happened
- * @param duration of both runs, in virtual seconds
+ * @param check the check of the run as it happened
+ * @param duration the duration of both runs, in virtual seconds
  * @param outcomes null unless action items are compared instead
  * @param whatHelps whether the settings on the path of the cause were tried; null in results of
  *     version 1.0.0
@@ -93,7 +93,7 @@ public record WhatIf(
     }
   }
 
-  /** For the report, as is {@link #notableMeasures}. */
+  /** The shift in words. The report reads it, as it does {@link #notableMeasures}. */
   public String shift() {
     return ReportChart.format(Math.abs(sooner), "seconds") + (sooner > 0 ? " sooner" : " later");
   }

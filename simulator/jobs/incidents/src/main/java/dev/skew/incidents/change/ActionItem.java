@@ -30,7 +30,7 @@ public record ActionItem(String text, List<ItemChange> changes) {
         text, split(text).stream().map(part -> ItemForm.parse(part, files)).toList());
   }
 
-  /** For a line that names no file. */
+  /** Parses a line that names no file. */
   public static ActionItem parse(String line) {
     return parse(line, ItemFiles.NONE);
   }

@@ -66,7 +66,7 @@ public final class ScenarioEdit {
    * Starts from a valid text.
    *
    * @param replay what the text reads as, possibly with the team's monitoring and with other roles
-   * @param impactStart in virtual time
+   * @param impactStart the impact start, in virtual time
    */
   public ScenarioEdit(String text, Scenario replay, Duration impactStart) {
     this.replay = replay;

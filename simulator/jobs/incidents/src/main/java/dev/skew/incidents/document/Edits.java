@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The user's additions to the files of an incident. Row numbers are those of its stored document.
  *
- * @param commands by row; an empty one removes the suggestion. The findings in the metrics are
- *     numbered after the rows of the timeline.
- * @param answers by the label of their topic
+ * @param commands the commands, by row; an empty one removes the suggestion. The findings in the
+ *     metrics are numbered after the rows of the timeline.
+ * @param answers the answers, by the label of their topic
  * @param scenario the team's own, on which the incident is replayed
  * @param model the number of the model that its analyses use
  * @param written the text of a scenario that takes the place of the draft

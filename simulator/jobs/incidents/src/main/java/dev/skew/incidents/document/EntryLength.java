@@ -15,7 +15,10 @@ final class EntryLength {
 
   private EntryLength() {}
 
-  /** Until the last repetition of a fault, or else until the last of its timed commands ends. */
+  /**
+   * The time until the last repetition of a fault, or else until the last of its timed commands
+   * ends.
+   */
   static Optional<Duration> of(TimelineEntry entry) {
     TimelineEntry.Repeat repeat = entry.repeat();
     if (repeat != null) {

@@ -20,7 +20,10 @@ import java.util.Optional;
 public record Incident(
     IncidentDocument document, IncidentClock clock, Scenario scenario, IncidentContent content) {
 
-  /** Empty if it is not known. An incident that Skew 1.0 stored has this in its document only. */
+  /**
+   * Returns empty if it is not known. An incident that Skew 1.0 stored has this in its document
+   * only.
+   */
   public Optional<Replayed> replayed() {
     if (scenario.replay().isPresent()
         || document.replay().equals(IncidentDocument.UNKNOWN_REPLAY)) {

@@ -33,12 +33,7 @@ public record IncidentBuilder(Function<String, Scenario> parser) {
     return draft(content, edits, edits.findings(content.metrics()));
   }
 
-  /**
-   * The same with other findings in the metrics.
-   *
-   * @throws BadInputException whose cause is an {@code InvalidAnswerException} if an answer is at
-   *     fault
-   */
+  /** Drafts a scenario with the given findings in the metrics. */
   public static Draft draft(IncidentContent content, Edits edits, List<Finding> findings) {
     int rows = content.timeline().rows().size();
     Map<Integer, String> rowCommands = new HashMap<>();
@@ -144,7 +139,7 @@ public record IncidentBuilder(Function<String, Scenario> parser) {
         .written(Optional.of(record), record.recorded(toVirtualNanos));
   }
 
-  /** The same for an incident whose only record is the steps of that scenario. */
+  /** An incident whose only record is the steps of the scenario in {@link Edits#written}. */
   public Incident story(Revision revision, IncidentContent content, Edits edits) {
     String yaml = writtenText(edits);
     Scenario scenario = parser.apply(yaml);

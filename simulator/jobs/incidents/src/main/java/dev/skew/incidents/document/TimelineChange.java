@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param entry its index among the commands of the timeline
  * @param step its index among the steps of the story
- * @param atNanos for a step that waits, the earliest time
+ * @param atNanos its time, which is the earliest one for a step that waits
  * @param isResponse whether it is a response or the end of a fault
  * @param waits whether its time is only known in a run
  * @param follows whether it takes its time from another step
@@ -37,7 +37,7 @@ public record TimelineChange(
     boolean waits,
     boolean follows) {
 
-  /** In time order. */
+  /** The changes of a story, in time order. */
   static List<TimelineChange> of(Story story) {
     List<TimelineChange> changes = new ArrayList<>();
     List<Duration> times = story.earliestTimes();

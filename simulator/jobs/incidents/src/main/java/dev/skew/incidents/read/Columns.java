@@ -108,7 +108,7 @@ final class Columns {
         .orElse("");
   }
 
-  /** In lower case, without punctuation, units in brackets or a time zone. */
+  /** A header in lower case, without punctuation, units in brackets or a time zone. */
   private static String normalized(String header) {
     String spaced = header.contains("/") ? header : header.replace('_', ' ');
     String bare = BRACKETS.matcher(spaced).replaceAll(" ").replace(TimeZones.find(spaced), "");

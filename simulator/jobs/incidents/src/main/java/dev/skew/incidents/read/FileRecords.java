@@ -100,7 +100,6 @@ final class FileRecords {
     lists.put(line, isAside);
   }
 
-  /** The first line of the list that a line is in. */
   int listOf(int line) {
     return lists.floorKey(line);
   }

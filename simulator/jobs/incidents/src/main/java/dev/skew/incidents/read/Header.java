@@ -112,7 +112,10 @@ record Header(
         .orElse("");
   }
 
-  /** As in "March 4, 2025 (Pacific Time)". A zone after a time applies only to that time. */
+  /**
+   * Whether a text has a day but no time, as in "March 4, 2025 (Pacific Time)". A zone after a time
+   * applies only to that time.
+   */
   private static boolean isDayWithZone(String text) {
     return text.length() <= MAX_TITLE_LENGTH
         && !CLOCK_TIME.matcher(text).find()

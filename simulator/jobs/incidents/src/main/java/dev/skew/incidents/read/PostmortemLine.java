@@ -18,7 +18,7 @@ import org.commonmark.parser.Parser;
  * lines are not code, and consecutive lines are not a paragraph.
  *
  * @param level the heading level, from 1; otherwise 0
- * @param text without markup
+ * @param text the text, without markup
  * @param cells the cells of a table row
  * @param isWrapped whether it continues a sentence that the line above leaves open
  */

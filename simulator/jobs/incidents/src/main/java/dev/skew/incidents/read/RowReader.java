@@ -59,7 +59,7 @@ final class RowReader {
    */
   private record UnresolvedRow(Row row, @Nullable Double offsetSeconds) {}
 
-  /** One for each incident; none if the file has errors. */
+  /** One timeline for each incident; none if the file has errors. */
   List<Timeline> timelines(TimelineReader.Options options) {
     ZoneId zone = new TimeResolver(records, options).resolve(this::read);
     List<Timeline> timelines = new ArrayList<>();

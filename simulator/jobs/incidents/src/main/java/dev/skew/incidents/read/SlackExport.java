@@ -88,7 +88,7 @@ public final class SlackExport {
     return channelOf(member.path());
   }
 
-  /** Empty unless the path is like that of a day. */
+  /** Returns an empty string unless the path is like that of a day. */
   static String channelOf(String path) {
     Matcher day = DAY.matcher(path.replace('\\', '/'));
     return day.find() ? day.group(1) : "";

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The text of a timeline file.
  *
- * @param name for messages
+ * @param name the file's name, for messages
  * @param isEncodingGuessed whether it was not Unicode, and was read as Windows-1252
  * @param channel the channel of a day in a Slack export; otherwise empty
  */

@@ -42,7 +42,7 @@ public final class TimelineReader {
   /**
    * The contents of the files.
    *
-   * @param incidents in order of first appearance
+   * @param incidents the incidents, in order of first appearance
    * @param warnings warnings, such as about ignored content
    * @param periods the records of the files that are lists of periods
    */

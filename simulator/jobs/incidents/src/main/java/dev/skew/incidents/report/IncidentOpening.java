@@ -54,7 +54,7 @@ public final class IncidentOpening {
         "%s Give %s: %s.".formatted(topic.question(), DraftReport.flag(topic), topic.form()));
   }
 
-  /** Of a draft that was made only to list its possible causes. */
+  /** Adds the opening of a draft that was made only to list its possible causes. */
   public void causes(DraftReport report) {
     opening.result(
         "Tried %s. Nothing was written."
@@ -65,7 +65,7 @@ public final class IncidentOpening {
     opening.step("To draft a replay, replace --causes with --cause NAME --write incident.yaml");
   }
 
-  /** Of timelines that are only listed. */
+  /** Adds the opening of timelines that are only listed. */
   void timelines(List<Timeline> timelines) {
     int rows = timelines.stream().mapToInt(each -> each.rows().size()).sum();
     opening.result("Read %s. Nothing was simulated.".formatted(Sentences.count(rows, "row")));
@@ -76,7 +76,7 @@ public final class IncidentOpening {
             : "To draft a replay, select one incident with --incident, and add --write incident.yaml");
   }
 
-  /** Of a draft from metrics. */
+  /** Adds the opening of a draft from metrics. */
   public void metrics(DraftReport report, boolean isWritten) {
     report
         .fit()
@@ -113,7 +113,7 @@ public final class IncidentOpening {
     }
   }
 
-  /** Of a timeline that was only set beside a run. */
+  /** Adds the opening of a timeline that was only set beside a run. */
   public void unchecked() {
     opening.result("The run was not checked against a recorded impact.");
     opening.step("Compare the incident with the simulation in the table below.");
@@ -176,7 +176,10 @@ public final class IncidentOpening {
     opening.result("  " + verdict);
   }
 
-  /** Of a page, which the web UI also offers, so it names no option of the command line. */
+  /**
+   * The opening of a page. The web UI also offers the page, so it names no option of the command
+   * line.
+   */
   static Opening ofPage(IncidentDocument incident, Answers answers) {
     IncidentOpening page = new IncidentOpening();
     answers.check().map(Check::comparison).ifPresent(page::checkVerdict);

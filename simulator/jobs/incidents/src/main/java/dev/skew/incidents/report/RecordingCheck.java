@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * Whether the replay of a recording is the run that was recorded.
  *
- * @param version of the Skew that wrote the recording
+ * @param version the version of the Skew that wrote the recording
  * @param isVerified whether the recording has checkpoints, and the replay reproduced all of them
  * @param divergence describes the first checkpoint that was not reproduced
  * @param damage why the recording is incomplete, so that the replay ends at its last checkpoint

@@ -13,7 +13,7 @@ public record MeanFigures(List<RunFigures> runs) {
     runs = List.copyOf(runs);
   }
 
-  /** Without the seeds that only some verdicts need. */
+  /** The figures without the seeds that only some verdicts need. */
   public MeanFigures ofUsualSeeds() {
     return new MeanFigures(runs.stream().limit(SeedDifference.MIN_SEEDS).toList());
   }
@@ -48,7 +48,7 @@ public record MeanFigures(List<RunFigures> runs) {
     return runs.stream().flatMap(run -> run.page().stream()).toList();
   }
 
-  /** Of the runs that page. */
+  /** The mean delay of the runs that page. */
   public Optional<Double> pageDelay() {
     return pages().stream().mapToDouble(RunFigures.FirstAlert::delay).average().stream()
         .boxed()

@@ -35,7 +35,7 @@ public record SeedDifference(double before, double after, Direction direction) {
     UNSETTLED
   }
 
-  /** For a figure of which a fixed amount is negligible. */
+  /** Compares a figure of which a fixed amount is negligible. */
   static SeedDifference of(double[] before, double[] after, double negligible) {
     Checks.check(before.length == after.length, "runs are compared in pairs");
     double[] changes =
@@ -43,12 +43,12 @@ public record SeedDifference(double before, double after, Direction direction) {
     return new SeedDifference(mean(before), mean(after), direction(changes, negligible));
   }
 
-  /** For a figure of which a small share is negligible too. */
+  /** Compares a figure of which a small share is negligible too. */
   static SeedDifference ofAmounts(double[] before, double[] after, double negligible) {
     return of(before, after, Math.max(negligible, NEGLIGIBLE * mean(before)));
   }
 
-  /** For counts of events, which vary by chance even if a few seeds happen to agree. */
+  /** Compares counts of events, which vary by chance even if a few seeds happen to agree. */
   static SeedDifference ofCounts(double[] before, double[] after) {
     double standardError = Math.sqrt((mean(before) + mean(after)) / before.length);
     return ofAmounts(before, after, NOISE_STANDARD_ERRORS * standardError);

@@ -26,7 +26,7 @@ public record ImpactChange(String target, Length base, Length changed) {
     private static final Length NONE = new Length(Duration.ZERO, true);
   }
 
-  /** For the recorded service, or else for each target; without those that neither run affects. */
+  /** The change for the recorded service, or else for each target that either run affects. */
   public static List<ImpactChange> between(ImpactRecorder base, ImpactRecorder changed) {
     Optional<Duration> latency = base.recorded().flatMap(RecordedImpact::latency);
     List<Request> before = base.requests();

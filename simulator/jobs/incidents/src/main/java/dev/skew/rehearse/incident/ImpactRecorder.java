@@ -48,7 +48,10 @@ public final class ImpactRecorder implements RunListener {
       boolean isHealthy,
       RequestTracker.Use use) {
 
-    /** Of a request that stands for many, the time of those that called the service. */
+    /**
+     * The latency. For a request that stands for many, it is the time of those that called the
+     * service.
+     */
     long latencyNanos() {
       return Math.max(endNanos, use.lastResponseNanos()) - startNanos;
     }
@@ -183,7 +186,7 @@ public final class ImpactRecorder implements RunListener {
   public record Observed(
       long startNanos, long endNanos, double failedShare, OptionalLong medianNanos) {}
 
-  /** Empty if the users of the recorded service are not affected. */
+  /** Returns empty if the users of the recorded service are not affected. */
   public Optional<Observed> observed() {
     Optional<Duration> latency = recorded.flatMap(RecordedImpact::latency);
     return UserRequests.of(requests(), latency)
@@ -222,7 +225,8 @@ public final class ImpactRecorder implements RunListener {
   }
 
   /**
-   * In the order of their start. Calls in the background count only if no user needed the service.
+   * The requests, in the order of their start. Calls in the background count only if no user needed
+   * the service.
    */
   List<Request> requests() {
     boolean hasUsers =

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A comparison of an incident with a run of the same faults.
  *
- * @param entries in time order
+ * @param entries the entries, in time order
  */
 public record IncidentComparison(List<Entry> entries) {
 

@@ -6,6 +6,6 @@ package dev.skew.rehearse.incident;
  *
  * @param line the line number, from 1
  * @param section the nearest heading or label above it, such as {@code Impact}; empty if none
- * @param text without markup
+ * @param text the text, without markup
  */
 public record Passage(String file, int line, String section, String text) {}

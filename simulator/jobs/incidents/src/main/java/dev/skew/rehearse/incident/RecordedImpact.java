@@ -13,8 +13,9 @@ import java.util.TreeMap;
  * @param service the affected service; empty if the record says nothing about users, so that the
  *     times are only those of its faults
  * @param endNanos empty if the record has no end
- * @param failedShare of the requests to the service; empty unless the record states it
- * @param latency of those requests; empty unless the record states it
+ * @param failedShare the failed share of the requests to the service; empty unless the record
+ *     states it
+ * @param latency the latency of those requests; empty unless the record states it
  * @param phases the failed share from each time on; empty if it is constant
  */
 public record RecordedImpact(

@@ -27,11 +27,11 @@ public record ReplayBasis(
   private static final FactBasis NOT_KNOWN =
       Kind.UNKNOWN.of("", "The scenario may have been adjusted to the record.");
 
-  /** For a scenario that the user gave, or that an earlier release drafted. */
+  /** The basis of a scenario that the user gave, or that an earlier release drafted. */
   public static final ReplayBasis UNKNOWN =
       new ReplayBasis(NOT_KNOWN, NOT_KNOWN, NOT_KNOWN, null, List.of());
 
-  /** One for each row of the check of a run. */
+  /** The basis of each row of the check of a run. */
   public List<FactBasis> explain(ReplayCheck check, ImpactRecorder run) {
     return check.rows().stream()
         .map(row -> claimed(of(row, run), check).about(row.aspect()))

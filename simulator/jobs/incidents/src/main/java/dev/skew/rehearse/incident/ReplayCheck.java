@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * Whether a run reproduces the recorded impact of an incident.
  *
  * @param summary one sentence
- * @param rows for start, end and size; empty if neither the record nor the run has an impact
+ * @param rows the comparisons for start, end and size; empty if neither the record nor the run has
+ *     an impact
  * @param times the intervals between steps that were compared
  */
 public record ReplayCheck(

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * The events of one incident.
  *
  * @param incident its name; empty if the file has none
- * @param rows in time order
+ * @param rows the rows, in time order
  * @param prose the rest of its documents, in their order
  * @param zone the time zone of the times in the documents that name none
  * @param isDateAssumed whether rows have the date of their document, which can be that of its

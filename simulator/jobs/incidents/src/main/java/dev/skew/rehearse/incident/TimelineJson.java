@@ -45,7 +45,7 @@ public final class TimelineJson {
     return new Row("", 1, incident, null, atNanos, kind, "", message, fault, null, "", "");
   }
 
-  /** JSON Lines. */
+  /** Writes the rows as JSON Lines. */
   public static String of(List<Row> rows) {
     return rows.stream()
         .map(row -> JsonText.object(json -> write(json, row)) + "\n")

@@ -59,7 +59,7 @@ public final class Episodes {
     return new Episodes(list.stream().filter(each -> each.concerns(alert)).toList(), justified);
   }
 
-  /** The same for an alert that is known to be right at further times. */
+  /** These episodes, for an alert that is known to be right at further times. */
   Episodes with(List<Justified> times) {
     return new Episodes(list, times);
   }
@@ -73,7 +73,10 @@ public final class Episodes {
     return new TimeRanges(excusing().map(Episode::range).toList());
   }
 
-  /** The same with their margins. An alert that fires in these times is not false. */
+  /**
+   * The ranges of the harmful and the undecided episodes, with their margins. An alert that fires
+   * in these times is not false.
+   */
   public TimeRanges excused() {
     return excused;
   }

@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record Evidence(SeriesSource series, TimeRange range, Episodes episodes) {
 
-  /** With one fault, which lasts until the end. */
+  /** Creates evidence with one fault, which lasts until the end. */
   public static Evidence ofFault(SeriesSource series, TimeRange range, long faultMillis) {
     return new Evidence(
         series, range, Episodes.of(List.of(Episode.fault(faultMillis, range.toMillis()))));

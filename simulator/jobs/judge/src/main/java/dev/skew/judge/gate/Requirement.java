@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * A requirement on a rule file as a whole, such as {@code p95-delay<=2m}.
  *
- * @param text as the user wrote it
+ * @param text the text, as the user wrote it
  * @param bound a fraction, a count, seconds, or alarms per week
  */
 public record Requirement(String text, Measure measure, boolean isUpper, double bound) {
@@ -180,7 +180,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   /**
    * Why it cannot be checked with these inputs, if so.
    *
-   * @param prefix of the names of inputs, such as {@code --}
+   * @param prefix the prefix of the names of inputs, such as {@code --}
    */
   public Optional<String> missingInput(boolean hasSystem, boolean hasBaseline, String prefix) {
     if (needsMap() && !hasSystem) {

@@ -40,7 +40,7 @@ public record Repair(Expr expression, long forMillis, List<String> reasons) {
       Plugins.of(TuningSupport.class).stream().flatMap(each -> each.rewrites().stream()).toList();
 
   private interface Correction {
-    /** Empty if the correction is not for this kind of rule. */
+    /** Returns empty if the correction is not for this kind of rule. */
     Optional<Repair> applyTo(Repair version);
   }
 

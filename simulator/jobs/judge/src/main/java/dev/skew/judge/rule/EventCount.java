@@ -64,7 +64,7 @@ public record EventCount(Expr events) {
         .findFirst();
   }
 
-  /** As in {@code 100 * errors / requests}. */
+  /** Removes a constant factor, as in {@code 100 * errors / requests}. */
   private static Expr withoutFactor(Expr dividend) {
     if (dividend instanceof Binary product && product.operator() == BinaryOperator.MULTIPLY) {
       return product.left().readsSeries() ? product.left() : product.right();

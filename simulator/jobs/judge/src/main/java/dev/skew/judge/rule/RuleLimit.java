@@ -73,7 +73,7 @@ public final class RuleLimit {
     this.threshold = threshold;
   }
 
-  /** Empty if the expression tests a state, so that only its {@code for} can change. */
+  /** Returns empty if the expression tests a state, so that only its {@code for} can change. */
   public static Optional<RuleLimit> in(Expr expression) {
     return Threshold.in(comparable(expression))
         .filter(Threshold::isVariable)

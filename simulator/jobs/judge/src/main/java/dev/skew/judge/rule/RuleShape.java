@@ -79,7 +79,7 @@ public final class RuleShape {
     return unit != Unit.RATIO && !testsState();
   }
 
-  /** The same, unless it is a latency. */
+  /** Whether its threshold depends on the size of the system, which a latency does not. */
   public boolean dependsOnSize() {
     return unit == Unit.ABSOLUTE && !testsState();
   }

@@ -23,7 +23,7 @@ public record StepwiseQuery(
     return seriesBetween(fromMillis, toMillis).map(PromqlResult.Points::samples);
   }
 
-  /** The same with the labels of each part. */
+  /** The values between two inclusive times, with the labels of each part. */
   public Stream<PromqlResult.Points> seriesBetween(long fromMillis, long toMillis) {
     try {
       return new ShardedQuery(engine, source, expression, stepMillis)

@@ -8,13 +8,14 @@ import java.util.List;
 /**
  * The time to detect a fault.
  *
- * @param delaySeconds from its start to the first alarm, ascending; infinite if there was none
+ * @param delaySeconds the times from its start to the first alarm, ascending; infinite if there was
+ *     none
  * @param undetectedSeconds how long it was detectable but undetected, in seed order
  * @param alarms the total that it raised
  */
 public record Detection(List<Double> delaySeconds, List<Double> undetectedSeconds, int alarms) {
 
-  /** Of some episodes, of which those with a delay were detected. */
+  /** The detection of some episodes, of which those with a delay were detected. */
   public static Detection of(List<Double> delays, int episodes) {
     List<Double> all = new ArrayList<>(delays);
     all.addAll(Collections.nCopies(episodes - delays.size(), Double.POSITIVE_INFINITY));

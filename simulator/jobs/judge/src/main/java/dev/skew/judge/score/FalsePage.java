@@ -19,7 +19,7 @@ public record FalsePage(
    * The time in which pages would have the sum of the rates of their rules, so that the pages on a
    * new metric are not diluted by the time before it.
    *
-   * @param exposures for each page, the time in which the pages of its rule were counted
+   * @param exposures the time, for each page, in which the pages of its rule were counted
    * @return empty if there are no pages
    */
   public static OptionalLong jointExposureMillis(LongStream exposures) {

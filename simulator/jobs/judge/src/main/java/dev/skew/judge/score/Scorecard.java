@@ -34,7 +34,7 @@ public final class Scorecard {
    * Scores rules in a range.
    *
    * @param expected the episodes to catch, ordered by their start
-   * @param deliveries of the firings of these rules, and possibly of others
+   * @param deliveries the deliveries of the firings of these rules, and possibly of others
    * @param reach how far an alert must get to catch an episode. Unless that is a page, any
    *     notification can be a false page.
    */
@@ -92,7 +92,7 @@ public final class Scorecard {
     }
   }
 
-  /** In time order, with the copies to further receivers. */
+  /** The false pages, in time order, with the copies to further receivers. */
   public List<FalsePage> falsePagesByReceiver() {
     return Collections.unmodifiableList(falsePages);
   }

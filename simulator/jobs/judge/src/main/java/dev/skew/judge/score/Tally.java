@@ -12,7 +12,7 @@ import java.util.Locale;
  * What alerts achieved in a period.
  *
  * @param incidents the number of incidents that began in it, and that the alerts could have caught
- * @param catches in the order of the incidents
+ * @param catches the catches, in the order of the incidents
  * @param falsePages the number of pages that no real episode justifies
  * @param undecidedPages the part of these of which nobody has said that it is noise
  * @param weeks the time for which there was data
@@ -30,7 +30,7 @@ public record Tally(
       return incident.secondsUntil(atMillis);
     }
 
-    /** By how much the alert preceded the incident; 0 if it did not. */
+    /** The time by which the alert preceded the incident; 0 if it did not. */
     public long leadMillis() {
       return Math.max(0, incident.range().fromMillis() - atMillis);
     }
@@ -68,7 +68,7 @@ public record Tally(
     return perWeek(noisePages()) <= pagesPerWeek;
   }
 
-  /** NaN if no incident was caught. */
+  /** Returns NaN if no incident was caught. */
   public double medianSeconds() {
     return catches.stream()
         .mapToDouble(Catch::seconds)
@@ -83,7 +83,7 @@ public record Tally(
     return text(undecidedPages == 0 ? "" : Sentences.count(undecidedPages, "undecided page"));
   }
 
-  /** The same with another phrase for what is undecided, which may be empty. */
+  /** The tally in words, with the given phrase for what is undecided, which may be empty. */
   public String text(String undecided) {
     List<String> parts = new ArrayList<>();
     if (incidents > 0) {
@@ -114,7 +114,10 @@ public record Tally(
     return rateText(falsePages);
   }
 
-  /** As precise as the rates of simulated runs, which a report shows beside it. */
+  /**
+   * Formats a weekly rate as precisely as the rates of simulated runs, which a report shows beside
+   * it.
+   */
   public String rateText(int count) {
     double rate = perWeek(count);
     return rate >= 10

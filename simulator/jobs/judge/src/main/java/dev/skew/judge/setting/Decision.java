@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param accepted the best setting, and then its fallbacks; empty if nothing may be proposed
  * @param isHeldOut whether the held-out part took no part in the choice
- * @param rejections in the order of the search, which begins with the selection part
+ * @param rejections the rejections, in the order of the search, which begins with the selection
+ *     part
  */
 public record Decision<C>(
     Goal goal, List<C> accepted, boolean isHeldOut, List<Rejection<C>> rejections) {

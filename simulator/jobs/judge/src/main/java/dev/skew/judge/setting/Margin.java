@@ -5,8 +5,9 @@ public enum Margin {
   USUAL(1.5),
 
   /**
-   * For a threshold on a count of events. If counters are aggregated before {@code increase}, a
-   * restart occasionally looks like a reset of the aggregate, which counts earlier events twice.
+   * The margin for a threshold on a count of events. If counters are aggregated before {@code
+   * increase}, a restart occasionally looks like a reset of the aggregate, which counts earlier
+   * events twice.
    */
   EVENT_COUNT(2.5);
 

@@ -6,7 +6,7 @@ import org.apache.commons.statistics.distribution.TDistribution;
 /**
  * A mean over seeds with its 95 % confidence interval by Student's t.
  *
- * @param low at least 0 if the sample has no negative value
+ * @param low the lower bound, which is at least 0 if the sample has no negative value
  */
 public record Estimate(double mean, double low, double high) {
 

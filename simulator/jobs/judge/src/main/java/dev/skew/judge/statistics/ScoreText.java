@@ -18,7 +18,7 @@ public final class ScoreText {
         : String.format(Locale.ROOT, "%d:%02d", whole / 60, whole % 60);
   }
 
-  /** As {@code 98 % [93, 100]}. */
+  /** Formats a fraction as {@code 98 % [93, 100]}. */
   public static String percentage(Interval fraction) {
     return Double.isNaN(fraction.value())
         ? "-"
@@ -30,7 +30,7 @@ public final class ScoreText {
             fraction.high() * 100);
   }
 
-  /** As {@code 2.5 [0.3, 9]}. */
+  /** Formats a rate as {@code 2.5 [0.3, 9]}. */
   public static String rate(Interval rate) {
     return !Double.isFinite(rate.high())
         ? "-"

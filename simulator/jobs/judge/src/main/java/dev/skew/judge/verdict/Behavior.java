@@ -86,7 +86,6 @@ public enum Behavior {
     this.fix = fix;
   }
 
-  /** An observation of this behavior. */
   public Observation seen(String sentence) {
     return new Observation(this, sentence, List.of(), List.of());
   }

@@ -16,7 +16,7 @@ import java.util.Optional;
 public record Observation(
     Behavior behavior, String sentence, List<Detected> detected, List<String> missed) {
 
-  /** Empty unless the rule is a heartbeat, which is the same in every source. */
+  /** Returns empty unless the rule is a heartbeat, which is the same in every source. */
   public static Optional<Observation> ofHeartbeat(Rule.Alerting rule) {
     return ExpressionTraits.isHeartbeat(rule)
         ? Optional.of(Behavior.HEARTBEAT.seen("a heartbeat, which fires by design"))

@@ -38,11 +38,11 @@ public final class Equivalents {
   private record Named(String name) implements Traits {}
 
   /**
-   * For a component that services call.
+   * The traits of a component that services call.
    *
    * @param catalogFaults the faults that apply to the component as a whole
-   * @param calls per request of a user
-   * @param share of the requests of users that need the component
+   * @param calls the number of calls per request of a user
+   * @param share the share of the requests of users that need the component
    * @param callerRules the rules that watch its direct and indirect callers
    */
   private record ComponentTraits(

@@ -252,7 +252,7 @@ public record Failure(
     return Stream.concat(Stream.of(this), variations.stream().map(Variation::failure));
   }
 
-  /** For a conditional failure, its greatest harm without a page; otherwise its own harm. */
+  /** The greatest harm without a page if the failure is conditional; otherwise its own harm. */
   public Harm harmAtStake() {
     return isConditional()
         ? cases()

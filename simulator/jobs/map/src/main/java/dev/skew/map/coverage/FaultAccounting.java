@@ -19,7 +19,7 @@ public final class FaultAccounting {
   /**
    * Reads the faults that ran.
    *
-   * @param representatives by name, the fault that may run in the place of another
+   * @param representatives the fault that may run in the place of another, by name
    */
   public FaultAccounting(
       List<ApplicableFault> planned,
@@ -44,7 +44,7 @@ public final class FaultAccounting {
     }
   }
 
-  /** In the order of the plan. */
+  /** The results, in the order of the plan. */
   public List<FaultResult> results() {
     return planned.stream().map(this::resultOf).toList();
   }

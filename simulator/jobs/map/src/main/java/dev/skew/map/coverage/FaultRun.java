@@ -35,7 +35,7 @@ public record FaultRun(TrialOutcome outcome) {
     return outcome.fault().orElseThrow().label();
   }
 
-  /** False if its command was refused, or an invariant violation ended the run. */
+  /** Returns false if its command was refused, or an invariant violation ended the run. */
   public boolean isValid() {
     return outcome.isComplete() && !outcome.faultWindows().isEmpty();
   }
@@ -60,7 +60,6 @@ public record FaultRun(TrialOutcome outcome) {
     return Objects.requireNonNull(idle.get(outcome.key()));
   }
 
-  /** The length of the fault. */
   public long millis() {
     return endMillis() - startMillis();
   }

@@ -32,7 +32,7 @@ public record Harm(Level level, double share, boolean isMostlySlow) {
   /** A rise must also exceed {@link #MIN_SHARE} by this many standard errors. */
   private static final double ERRORS_ABOVE_MINIMUM = 2;
 
-  /** From the mildest to the worst. */
+  /** The levels of harm, from the mildest to the worst. */
   public enum Level implements Keyword {
     NONE,
     /** The system recovered by itself, as after a failover. */

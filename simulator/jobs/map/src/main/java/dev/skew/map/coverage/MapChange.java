@@ -15,7 +15,7 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
   /** Smaller changes in the time to page can come from the phase of an evaluation. */
   private static final long MIN_MILLIS = 45_000;
 
-  /** From the worst to the best. */
+  /** The kinds of change, from the worst to the best. */
   public enum Kind implements Keyword {
     /** It hurts users or does other damage, and no longer pages. */
     LOSES_PAGE,

@@ -28,7 +28,7 @@ final class Mentions {
    * The names that a text contains as whole words. The longest name wins, so {@code OrdersDbDown}
    * mentions {@code orders-db} and not {@code orders}.
    *
-   * @param names in lower case, with hyphens between their words
+   * @param names the names, in lower case, with hyphens between their words
    */
   static Set<String> in(String text, Set<String> names) {
     List<String> words =

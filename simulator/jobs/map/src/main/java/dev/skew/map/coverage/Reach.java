@@ -28,7 +28,10 @@ final class Reach {
     this.usage = usage;
   }
 
-  /** Empty for a system without workloads, whose map says that it measures no harm at all. */
+  /**
+   * Returns an empty set for a system without workloads, whose map says that it measures no harm at
+   * all.
+   */
   static Set<String> unreachedIn(Scenario system, CallGraph graph, Usage usage) {
     if (system.workloads().isEmpty()) {
       return Set.of();

@@ -51,7 +51,7 @@ final class ResponseTimes {
     };
   }
 
-  /** Empty unless the rule went quiet in more than half of the runs. */
+  /** Returns empty unless the rule went quiet in more than half of the runs. */
   OptionalLong quietAfterMillis() {
     return 2 * wentQuiet.size() > runs ? OptionalLong.of(median(wentQuiet)) : OptionalLong.empty();
   }
@@ -60,7 +60,7 @@ final class ResponseTimes {
     return alerts.stream().mapToLong(time).filter(at -> at != RaisedAlert.NEVER).min();
   }
 
-  /** Of an even number of values, the lower of the two in the middle. */
+  /** The median, which for an even number of values is the lower of the two in the middle. */
   private static long median(List<Long> values) {
     return values.stream().sorted().toList().get((values.size() - 1) / 2);
   }

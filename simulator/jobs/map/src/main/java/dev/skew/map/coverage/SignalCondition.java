@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
  * A condition on a signal of an application. Teams export signals under their own metric names,
  * labels and units, so the PromQL depends on a {@link Binding}.
  *
- * @param threshold for the tests that have one; in seconds if it is a duration
+ * @param threshold the threshold for the tests that have one; in seconds if it is a duration
  * @param by an attribute of the signal whose values are tested separately, such as {@code route}
  */
 record SignalCondition(Signal signal, Test test, double threshold, Optional<String> by)
@@ -50,7 +50,10 @@ record SignalCondition(Signal signal, Test test, double threshold, Optional<Stri
     EXPIRED
   }
 
-  /** Empty if the binding has another signal, or lacks a series or a label that the test needs. */
+  /**
+   * Returns empty if the binding has another signal, or lacks a series or a label that the test
+   * needs.
+   */
   Optional<String> expressionFor(Binding binding, List<Binding> all) {
     boolean hasWholeSignal =
         binding.signal() == signal

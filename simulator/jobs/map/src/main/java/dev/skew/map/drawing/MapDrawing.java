@@ -42,7 +42,8 @@ public record MapDrawing(
   /**
    * The map of one version of the rules. The lists and the predicate take the index of an alert.
    *
-   * @param judgments from the simulation alone, since no other source has the faults of the map
+   * @param judgments the judgments from the simulation alone, since no other source has the faults
+   *     of the map
    * @param isRefuted whether other evidence puts the simulated pages of an alert in doubt
    */
   public CoverageMap of(

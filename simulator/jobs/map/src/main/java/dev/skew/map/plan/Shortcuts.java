@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** Chooses the {@link Shortcut} of each run of a quick coverage map. */
 public record Shortcuts(SystemPlanner planner, SystemRhythm rhythm) {
 
-  /** For how long a steady state is simulated before it is continued. */
+  /** How long a steady state is simulated before it is continued. */
   public enum Watch {
     BRIEF(Duration.ofMinutes(2)),
     /** Where chance can decide whether an alert fires. */
@@ -40,7 +40,7 @@ public record Shortcuts(SystemPlanner planner, SystemRhythm rhythm) {
 
   private static final long MINUTE_MILLIS = 60_000;
 
-  /** Empty if history cannot replace the warm-up of the system. */
+  /** Returns empty if history cannot replace the warm-up of the system. */
   static Optional<Shortcuts> of(SystemPlanner planner) {
     Scenario system = planner.system();
     Scenario loaded =

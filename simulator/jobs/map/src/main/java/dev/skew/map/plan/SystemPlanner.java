@@ -28,8 +28,8 @@ import java.util.stream.Stream;
  * Plans the faults of a team's own system: the standard faults, which do not depend on the rules,
  * and the faults that are aimed at an alert. {@code RunOrder} decides which of them need to run.
  *
- * @param representatives by the name of each standard fault, the equivalent fault that runs in its
- *     place
+ * @param representatives the equivalent fault that runs in the place of each standard fault, by
+ *     name
  */
 public record SystemPlanner(
     TeamRules rules,

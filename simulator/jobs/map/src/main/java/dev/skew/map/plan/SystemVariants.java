@@ -74,7 +74,7 @@ public final class SystemVariants {
     return original.machinery().services();
   }
 
-  /** Empty unless all values are those of alternatives. */
+  /** Returns empty unless all values are those of alternatives. */
   public Optional<Variant> with(List<SettingValue> values) {
     boolean areKnown =
         alternatives.stream()

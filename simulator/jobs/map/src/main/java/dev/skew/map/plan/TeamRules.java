@@ -71,8 +71,8 @@ public final class TeamRules {
   }
 
   /**
-   * False if an alert is never sent, or if the routing has no pager or drops it whatever its series
-   * are.
+   * Returns false if an alert is never sent, or if the routing has no pager or drops it whatever
+   * its series are.
    */
   public boolean mayReachPager(Rule.Alerting rule) {
     DeliveryCheck delivery =
@@ -106,7 +106,7 @@ public final class TeamRules {
     return mayPage(rule, current().routing());
   }
 
-  /** The same under any routing. */
+  /** Whether an alert could page under the given routing. */
   public static boolean mayPage(Rule.Alerting rule, Routing routing) {
     boolean hasTemplatedSeverity =
         rule.labels().entrySet().stream()

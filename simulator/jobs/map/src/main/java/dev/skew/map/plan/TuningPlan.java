@@ -171,7 +171,7 @@ public final class TuningPlan {
     return new TuningPlan(planner, adoption, named, scenarios, allowed);
   }
 
-  /** Empty for an exhaustive plan. */
+  /** Returns empty for an exhaustive plan. */
   public Optional<Shortcuts> shortcuts() {
     return shortcuts;
   }

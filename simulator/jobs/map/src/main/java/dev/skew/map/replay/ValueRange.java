@@ -13,7 +13,7 @@ record ValueRange(double min, double max) {
 
   private static final double ROUNDING_ERROR = 1e-9;
 
-  /** Empty if no value is a number. */
+  /** Returns empty if no value is a number. */
   static Optional<ValueRange> of(DoubleStream values) {
     DoubleSummaryStatistics numbers =
         values.filter(each -> !Double.isNaN(each)).summaryStatistics();

@@ -24,7 +24,7 @@ public record MapAction(MapFix fix, List<Failure> failures) {
   /** An answer may show that there is no gap, so the harm at stake counts only in part. */
   private static final double WEIGHT_OF_DOUBT = 0.5;
 
-  /** In the order of actions that remove the same harm. */
+  /** The kinds of action, in the order of preference among those that remove the same harm. */
   public enum Kind implements Keyword {
     /** No request or job reaches some components. */
     CONNECT,

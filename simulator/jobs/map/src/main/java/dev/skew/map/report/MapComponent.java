@@ -24,7 +24,7 @@ import java.util.Optional;
 public record MapComponent(
     String name, String kind, List<Failure> failures, List<String> like, List<Finding> findings) {
 
-  /** From the worst to the best. */
+  /** The findings about a component, from the worst to the best. */
   public enum Finding implements Keyword {
     GAP,
     /** An assumed setting decides whether it needs a rule. */
@@ -62,7 +62,9 @@ public record MapComponent(
       return this != PAGED && this != NO_GAP;
     }
 
-    /** Empty for a skipped fault. Other damage shows even if harm to users was not tested. */
+    /**
+     * Returns empty for a skipped fault. Other damage shows even if harm to users was not tested.
+     */
     static Optional<Finding> of(FaultResult result, CoverageMap map) {
       Optional<Finding> found = result.failure().map(each -> of(each, map));
       return result.outcome() == FaultResult.Outcome.NOT_TESTED

@@ -57,7 +57,7 @@ public sealed interface MapFix {
 
   /** Adds the calls that a description lacks, without which some faults cannot be tested. */
   record Connect(List<FaultResult> untested) implements MapFix {
-    /** Empty if requests or jobs reach the components of all planned faults. */
+    /** Returns empty if requests or jobs reach the components of all planned faults. */
     static Optional<Connect> of(CoverageMap map) {
       List<FaultResult> unreached =
           map.results().stream()

@@ -192,7 +192,7 @@ public final class MapText {
             Sentences.count(map.results().size(), "planned fault"), String.join(", ", counts));
   }
 
-  /** Empty if every fault that applies is planned. */
+  /** Returns an empty string if every fault that applies is planned. */
   public static String unplanned(CoverageMap map) {
     return map.unplanned() == 0
         ? ""

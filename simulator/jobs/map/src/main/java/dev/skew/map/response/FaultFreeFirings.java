@@ -57,7 +57,7 @@ final class FaultFreeFirings {
     this.movement = faults.movement().filter(each -> !Double.isNaN(each.healthy().worst()));
   }
 
-  /** Empty if the rule is silent without a fault. */
+  /** Returns an empty list if the rule is silent without a fault. */
   List<Observation> observations() {
     if (sources.isEmpty()) {
       return List.of();
@@ -102,7 +102,7 @@ final class FaultFreeFirings {
         .collect(Collectors.joining(", and ", "fires without a fault, ", ""));
   }
 
-  /** Empty if another operand of {@code or} is the one that fires. */
+  /** Returns an empty string if another operand of {@code or} is the one that fires. */
   private String healthyValue() {
     return movement
         .filter(each -> !shape.isUnion() || each.isCrossedBy(each.healthy().worst()))

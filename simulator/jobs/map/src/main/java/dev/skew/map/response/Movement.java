@@ -21,7 +21,7 @@ record Movement(Threshold threshold, ThresholdProximity healthy, ThresholdProxim
   /** No difference in traffic or size explains a value this far from its threshold. */
   static final double ABSURD_FACTOR = 1e5;
 
-  /** Empty if the rule has no threshold. */
+  /** Returns empty if the rule has no threshold. */
   static Optional<Movement> of(RuleRuns rule, List<FaultRuns> faults) {
     Optional<Threshold> threshold = rule.candidates().threshold();
     List<ThresholdProximity> idle =

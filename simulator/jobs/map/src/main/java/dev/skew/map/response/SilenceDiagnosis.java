@@ -87,8 +87,8 @@ public record SilenceDiagnosis(
   /**
    * Diagnoses a rule.
    *
-   * @param faulty from runs with a fault
-   * @param idle from idle runs
+   * @param faulty the proximities from runs with a fault
+   * @param idle the proximities from idle runs
    */
   private static SilenceDiagnosis of(
       Rule.Alerting rule, List<ThresholdProximity> faulty, List<ThresholdProximity> idle) {

@@ -135,7 +135,9 @@ final class FaultReruns {
         || alternative.name().aspect() == Aspect.WAIT;
   }
 
-  /** False if the fault pages, and the alternative can only keep the page or end the harm. */
+  /**
+   * Returns false if the fault pages, and the alternative can only keep the page or end the harm.
+   */
   private boolean canMatter(Alternative alternative) {
     SettingName name = alternative.name();
     boolean hitsOneComponent = planner.components().kinds().containsKey(fault.component());
@@ -287,7 +289,7 @@ final class FaultReruns {
     return failuresOf(runs).stream().map(Failure::standing).toList();
   }
 
-  /** One for each version of the rules. */
+  /** One failure for each version of the rules. */
   private List<Failure> failuresOf(List<FaultRun> runs) {
     List<TrialOutcome> idleRuns = runs.stream().map(each -> each.idleAmong(idle)).toList();
     return planner.rules().versions().entrySet().stream()

@@ -172,7 +172,8 @@ public final class MapRuns {
   }
 
   /**
-   * The same once the map and the routine events have run, when verdicts can need further seeds.
+   * Takes the due trials once the map and the routine events have run, when verdicts can need
+   * further seeds.
    */
   public List<TuningTrial> takeDueForVerdicts(List<TrialOutcome> outcomes) {
     inDoubt.addAll(method.neededForVerdicts(runs, outcomes));
@@ -343,7 +344,7 @@ public final class MapRuns {
     return List.copyOf(gaps.values());
   }
 
-  /** Of some outcomes, those that a map can use although it is unfinished. */
+  /** The outcomes that a map can use although it is unfinished. */
   public List<TrialOutcome> usableAmong(List<TrialOutcome> outcomes) {
     Stream<TrialOutcome> faults =
         settled.values().stream().flatMap(List::stream).map(FaultRun::outcome);

@@ -20,7 +20,7 @@ import java.util.Set;
 /** Decides whether one run of a fault is enough for its outcome on a quick coverage map. */
 final class RunDoubts {
 
-  /** From the least to the most. */
+  /** The degrees of doubt, from the least to the most. */
   enum Doubt {
     NONE,
     /** Other times of scrapes, or another placement, could change the outcome. */

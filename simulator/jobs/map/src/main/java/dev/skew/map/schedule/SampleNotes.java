@@ -15,7 +15,7 @@ public final class SampleNotes {
 
   private SampleNotes() {}
 
-  /** For runs of the user's own scenarios. */
+  /** The notes for runs of the user's own scenarios. */
   public static List<String> of(List<TrialOutcome> outcomes) {
     List<Scenario> scenarios =
         outcomes.stream()

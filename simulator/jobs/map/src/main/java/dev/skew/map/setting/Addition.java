@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param file that contains it
  * @param reads the recording rules that it needs, in dependency order
- * @param score on the held-out seeds
+ * @param score the score on the held-out seeds
  * @param faults the faults that it is recommended for
  * @param target the rule file that it belongs in
  */
@@ -24,7 +24,6 @@ public record Addition(
     List<NamedFault> faults,
     String target) {
 
-  /** Its detections of the given fault. */
   public Detection of(NamedFault fault) {
     return Optional.ofNullable(score.detections().get(fault)).orElseThrow();
   }

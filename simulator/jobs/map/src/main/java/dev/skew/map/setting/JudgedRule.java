@@ -12,7 +12,7 @@ import dev.skew.rehearse.tune.rule.Severity;
 /**
  * A judged rule with its runs.
  *
- * @param score of the rule as written, in all runs
+ * @param score the score of the rule as written, in all runs
  * @param isNoisy whether it fires without a fault, in the runs or on a history
  */
 public record JudgedRule(

@@ -266,7 +266,7 @@ final class SimulatedSettings implements SettingSource<SimulatedSettings.Change>
     return runnersUp;
   }
 
-  /** Empty if the variant was not tried, as with a corrected expression. */
+  /** Returns empty if the variant was not tried, as with a corrected expression. */
   Optional<Setting> settingOf(RuleVariant variant) {
     return tried.keySet().stream()
         .filter(each -> tried(each).variant().equals(variant))

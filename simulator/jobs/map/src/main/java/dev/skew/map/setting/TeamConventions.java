@@ -58,7 +58,7 @@ final class TeamConventions {
   }
 
   /**
-   * Empty if the team lacks a metric, a label or a severity that the alert needs.
+   * Returns empty if the team lacks a metric, a label or a severity that the alert needs.
    *
    * @param reads its recording rules, which are the same for every team and so cannot be scoped
    * @param mayPage whether all faults that it detects hurt users

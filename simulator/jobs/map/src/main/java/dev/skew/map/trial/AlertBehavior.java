@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param ownThreshold the index of the written threshold among the episodes
  * @param transitions the state transitions of the alert as it is written
- * @param episodes for each candidate threshold, the periods in which the condition was true
+ * @param episodes the periods in which the condition was true, for each candidate threshold
  * @param failure the first error of its evaluation
  */
 record AlertBehavior(

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * Benign timeline entries that form one routine event, such as the steps of a maintenance.
  *
  * @param start when its first entry can start
- * @param duration from then until its last entry has ended
+ * @param duration the time from then until its last entry has ended
  */
 record BenignEntries(
     String label, double perWeek, List<TimelineEntry> timeline, Duration start, Duration duration) {

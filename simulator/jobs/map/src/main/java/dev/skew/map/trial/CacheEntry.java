@@ -35,7 +35,7 @@ final class CacheEntry {
     return new CacheEntry(in.bytes(), KnownBehaviors.read(in));
   }
 
-  /** Empty if the run was recorded for other metrics. */
+  /** Returns empty if the run was recorded for other metrics. */
   Optional<SimulatedRun> run(TuningTrial trial, Predicate<String> demand) {
     try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(compressedRun))) {
       return SimulatedRun.read(in.readAllBytes(), trial, demand);

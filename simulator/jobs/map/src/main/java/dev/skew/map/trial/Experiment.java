@@ -27,7 +27,8 @@ import java.util.stream.Stream;
 /**
  * A scenario whose faults are injected one at a time, so that each alert has a known cause.
  *
- * @param scenario in which no command waits; one that does in the story has its earliest time
+ * @param scenario the scenario, in which no command waits; one that does in the story has its
+ *     earliest time
  * @param faults the timeline that injects each fault
  * @param rotates whether each seed runs one fault, in rotation, instead of all of them
  * @param story the steps as written if any command waits, for {@link WaitingSteps}; otherwise empty
@@ -160,7 +161,7 @@ public record Experiment(
     return with(timeline, isPlan && !end.isZero() ? latestEnd(all).minus(end) : Duration.ZERO);
   }
 
-  /** Zero if none of the entries has an end. */
+  /** Returns zero if none of the entries has an end. */
   private Duration latestEnd(List<TimelineEntry> entries) {
     Duration end =
         entries.stream()
@@ -204,7 +205,10 @@ public record Experiment(
     return variant(scenario, scenario.machinery(), timeline, duration, workloads);
   }
 
-  /** The same with other settings of its systems. */
+  /**
+   * A variant without auto-remediation, drill or measured expectations, and with other settings of
+   * its systems.
+   */
   public static Scenario variant(
       Scenario scenario,
       Scenario.Machinery machinery,

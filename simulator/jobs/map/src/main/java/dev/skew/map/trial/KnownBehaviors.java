@@ -16,7 +16,8 @@ final class KnownBehaviors {
   /**
    * Identifies an alert that can be evaluated alone.
    *
-   * @param digest of its definition and its candidate thresholds; empty if it cannot be stored
+   * @param digest the digest of its definition and its candidate thresholds; empty if it cannot be
+   *     stored
    */
   record Key(AlertDefinition definition, Candidates candidates, Optional<String> digest) {
 

@@ -35,7 +35,10 @@ final class Notifications {
   private final Deliveries deliveries;
   private final boolean hasDowntime;
 
-  /** By rule, as Alertmanager received them. A heartbeat has none, because it fires by design. */
+  /**
+   * The firings of each rule, as Alertmanager received them. A heartbeat has none, because it fires
+   * by design.
+   */
   private final List<List<Firing>> firings = new ArrayList<>();
 
   private final List<RaisedAlert> missedHeartbeats = new ArrayList<>();
@@ -90,7 +93,7 @@ final class Notifications {
     return firings.get(rule).stream().map(deliveries::of);
   }
 
-  /** In time order. */
+  /** The notifications, in time order. */
   List<SentNotification> delivered() {
     Map<SentAlert, Integer> firstRules = new HashMap<>(); // never iterated
     Set<SentNotification> sent = new LinkedHashSet<>();

@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * What one alerting rule did in one run.
  *
- * @param observedMillis for how long it was evaluated
- * @param alarms of the rule as written
- * @param episodes for each of its {@link dev.skew.rehearse.tune.rule.Candidates#expressions}; empty
- *     if it was not evaluated
+ * @param observedMillis how long it was evaluated
+ * @param alarms the alarms of the rule as written
+ * @param episodes the episodes for each of its {@link
+ *     dev.skew.rehearse.tune.rule.Candidates#expressions}; empty if it was not evaluated
  * @param incidents the episodes during the known incidents of history; empty for a simulated run
  * @param deliveryProblems why a firing alert reached no receiver
  * @param notes caveats, such as a route that is muted at other times or a gap in history

@@ -74,13 +74,13 @@ final class RunKey {
     this.digests = digests;
   }
 
-  /** Empty if a part, such as a function, cannot be spelled out. */
+  /** Returns empty if a part, such as a function, cannot be spelled out. */
   static Optional<String> of(Object... inputs) {
     return withDigests(RunKey::digestOf, inputs);
   }
 
   /**
-   * The same, for a caller that keeps the digests of the large parts, which many runs share.
+   * Computes a key for a caller that keeps the digests of the large parts, which many runs share.
    *
    * @param digests gives the result of {@link #digestOf}
    */

@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The quality of alarms over many runs.
  *
- * @param detections per injected fault
+ * @param detections the detection per injected fault
  * @param truePositives alarms that started during a fault or its aftereffects
  * @param falsePositives all other alarms
  * @param baselineFalsePositives the false positives in fault-free runs
  * @param noise the false positives by source
  * @param isAlwaysFiring whether most fault-free runs ended with an alarm still firing
- * @param resetSeconds from the end of a fault to the end of an alarm that outlasted it; ascending
+ * @param resetSeconds the times from the end of a fault to the end of an alarm that outlasted it;
+ *     ascending
  */
 public record Score(
     Map<NamedFault, Detection> detections,
@@ -45,7 +46,7 @@ public record Score(
       return in(outcome);
     }
 
-    /** For how long the run had the series to raise these alarms. */
+    /** How long the run had the series to raise these alarms. */
     default long observedMillis(TrialOutcome outcome) {
       return outcome.durationMillis();
     }

@@ -29,7 +29,7 @@ final class SharedInputs {
     return digests.computeIfAbsent(part, RunKey::digestOf);
   }
 
-  /** As {@link RunCoverage#scrapeMillisByJob}. */
+  /** A cached {@link RunCoverage#scrapeMillisByJob}. */
   Map<String, Long> scrapeMillisByJob(Scenario scenario) {
     return RunKey.withDigests(
             this::digestOf,

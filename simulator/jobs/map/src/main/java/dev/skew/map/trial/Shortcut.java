@@ -30,9 +30,10 @@ public record Shortcut(long skippedMillis, long delayMillis, Optional<EarlyEnd> 
    * When a run may end because it is in a steady state. Times are those of the trial.
    *
    * @param fromMillis the earliest start of the steady state
-   * @param minMillis for how long that state must be observed
-   * @param periodMillis after which the scrapes and the commands of the fault repeat
-   * @param jobCycleMillis after which the scrapes and all scheduled jobs repeat; 0 without jobs
+   * @param minMillis how long that state must be observed
+   * @param periodMillis the period after which the scrapes and the commands of the fault repeat
+   * @param jobCycleMillis the period after which the scrapes and all scheduled jobs repeat; 0
+   *     without jobs
    */
   public record EarlyEnd(long fromMillis, long minMillis, long periodMillis, long jobCycleMillis) {}
 

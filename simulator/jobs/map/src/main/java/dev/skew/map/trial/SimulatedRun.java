@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 /**
  * The telemetry and ground truth of a trial, which do not depend on the thresholds of rules.
  *
- * @param simulatedUntilMillis from when on it is computed
+ * @param simulatedUntilMillis the time from which it is computed
  */
 record SimulatedRun(
     RunTelemetry telemetry,

@@ -41,7 +41,7 @@ final class SteadyEnd implements RunListener {
 
   /**
    * @param part the simulated part of the trial
-   * @param shortcut with an early end
+   * @param shortcut the shortcut, with an early end
    */
   SteadyEnd(
       TuningTrial part,

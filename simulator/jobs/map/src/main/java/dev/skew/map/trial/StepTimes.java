@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /**
  * When each step of a story happens.
  *
- * @param steps in the order of the story
+ * @param steps the steps, in the order of the story
  */
 record StepTimes(List<Time> steps) {
 

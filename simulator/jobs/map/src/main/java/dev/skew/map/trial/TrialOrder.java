@@ -17,7 +17,8 @@ import java.util.function.Function;
  * Asks another process for a run. That process has the same experiments, so the order holds only
  * how the trial differs from the scenario of its experiment.
  *
- * @param digest of the run's key, with which the other process checks that it has the same run
+ * @param digest the digest of the run's key, with which the other process checks that it has the
+ *     same run
  */
 public record TrialOrder(TuningTrial trial, String digest) {
 
@@ -38,7 +39,7 @@ public record TrialOrder(TuningTrial trial, String digest) {
   }
 
   /**
-   * Empty if none of the experiments can have the trial.
+   * Returns empty if none of the experiments can have the trial.
    *
    * @param variants gives the system with some values, if it has those settings
    */

@@ -92,7 +92,7 @@ public record TrialOutcome(
         List.copyOf(others));
   }
 
-  /** Without the firings, if its routine event only shows whether rules evaluate. */
+  /** A copy without the firings, if its routine event only shows whether rules evaluate. */
   public TrialOutcome counted() {
     if (event().filter(each -> each.blames(CatalogEvent.Blame.ERRORS)).isEmpty()) {
       return this;

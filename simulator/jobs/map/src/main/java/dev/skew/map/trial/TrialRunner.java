@@ -65,7 +65,7 @@ public final class TrialRunner {
   }
 
   /**
-   * The same for a trial whose fault may have to last longer.
+   * Runs a trial whose fault may have to last longer.
    *
    * @param longer gives the same trial with a longer fault, if an outcome calls for it
    */
@@ -165,7 +165,7 @@ public final class TrialRunner {
     return result;
   }
 
-  /** Empty if the entry lacks series or history that the rules read. */
+  /** Returns empty if the entry lacks series or history that the rules read. */
   private Optional<Result> fromEntry(TuningTrial trial, byte[] bytes) {
     CacheEntry entry = CacheEntry.read(bytes);
     Optional<SimulatedRun> run = entry.run(trial, this::isInDemand);

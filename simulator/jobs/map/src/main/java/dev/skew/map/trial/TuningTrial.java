@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * One run of a tuning: with a fault, with a routine event, or idle.
  *
- * @param scenario with the exact timeline and duration of this run
+ * @param scenario the scenario, with the exact timeline and duration of this run
  * @param isHeldOut whether it validates settings instead of selecting them
  * @param shortcut empty to simulate all of it
  * @param variant present if other settings replace some of the scenario
@@ -100,7 +100,7 @@ public record TuningTrial(
     return monitoring;
   }
 
-  /** For how long a planned trial continues after its fault; 0 without one. */
+  /** How long a planned trial continues after its fault; 0 without one. */
   long recoveryMillis() {
     return fault.isPresent() ? PlanTiming.RECOVERY_MILLIS : 0;
   }

@@ -34,7 +34,7 @@ public final class ApiResponse {
 
   private ApiResponse() {}
 
-  /** Empty if the body is not a complete API response. */
+  /** Returns empty if the body is not a complete API response. */
   static Optional<ApiResponse> parse(ByteBuffer body) {
     ApiResponse response = new ApiResponse();
     try (JsonParser json = JSON.createParser(body.array(), body.arrayOffset(), body.limit())) {

@@ -112,7 +112,7 @@ public final class PrometheusClient {
     return list("labels", selector, range);
   }
 
-  /** The same for the values of a label. */
+  /** Some or all values of a label in a selector's series, and possibly others. */
   public List<String> labelValues(String label, String selector, ClosedRange range) {
     return list("label/" + label + "/values", selector, range);
   }
@@ -147,7 +147,7 @@ public final class PrometheusClient {
             .formatted(URLEncoder.encode(query, UTF_8), seconds(atMillis), timeout.toSeconds()));
   }
 
-  /** As the endpoint {@code status/buildinfo} reports it, unless that names another program. */
+  /** The version that {@code status/buildinfo} reports, unless that names another program. */
   public Optional<String> version() {
     return status("buildinfo")
         .filter(each -> each.field("application").isEmpty() && !each.field("goVersion").isEmpty())

@@ -21,7 +21,10 @@ public final class Charts {
 
   private Charts() {}
 
-  /** Also renders {@code otherCharts}, which are given by their names. */
+  /**
+   * Adds the objects of a repository's Helm releases, and also renders {@code otherCharts}, which
+   * are given by their names.
+   */
   public static Repository expand(
       Repository stated, List<Objection> objections, Map<String, Consumer<Rendering>> otherCharts) {
     Repository repository = Kustomize.apply(stated);

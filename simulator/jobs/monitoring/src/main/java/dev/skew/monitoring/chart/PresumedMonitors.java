@@ -28,7 +28,9 @@ final class PresumedMonitors {
   /** The place in the values that turns a monitor on or off. */
   private record Switch(String kind, ConfigFile settings, boolean isOn) {}
 
-  /** For a custom resource with a setting such as {@code monitoring.enablePodMonitor}. */
+  /**
+   * The monitors of a custom resource with a setting such as {@code monitoring.enablePodMonitor}.
+   */
   static List<Manifest> ofResource(Manifest resource, Overlays overlays) {
     ConfigFile file = resource.file();
     String group = file.text("apiVersion").split("/", 2)[0];

@@ -46,7 +46,6 @@ public final class Rendering {
     return release.name().orElse(release.chart());
   }
 
-  /** A port of a Service. */
   public Mapping port(String name, String number) {
     return map("name", name).with("port", new ConfigTree.Scalar(number, false, release.origin()));
   }

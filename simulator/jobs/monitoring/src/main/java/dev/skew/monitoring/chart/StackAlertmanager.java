@@ -73,7 +73,7 @@ final class StackAlertmanager {
         stack.labelsOf(COMPONENT));
   }
 
-  /** Empty if it is templated, or may be among the values that are not known. */
+  /** Returns empty if it is templated, or may be among the values that are not known. */
   private Optional<ConfigFile> configuration() {
     Release release = out.release();
     String key =

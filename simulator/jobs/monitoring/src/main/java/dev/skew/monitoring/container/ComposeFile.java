@@ -24,7 +24,7 @@ public final class ComposeFile {
 
   /** Opens the files that {@code extends} names. */
   public interface Opener<F> {
-    /** Empty if the path leads to no file. */
+    /** Returns empty if the path leads to no file. */
     Optional<F> open(F from, YamlValue path);
 
     List<YamlValue> documentsOf(F file);

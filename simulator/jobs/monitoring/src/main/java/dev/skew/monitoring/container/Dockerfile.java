@@ -21,7 +21,7 @@ public final class Dockerfile {
   /**
    * An instruction, with its variables replaced.
    *
-   * @param name in capitals
+   * @param name the name, in capitals
    * @param hasVariables whether it is written with any
    * @param line its last line
    */

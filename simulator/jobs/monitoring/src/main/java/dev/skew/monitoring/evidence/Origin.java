@@ -7,7 +7,7 @@ import java.util.Comparator;
  * Where a fact comes from.
  *
  * @param source a file, or the name of a server; empty for an assumption
- * @param line from 1; 0 unless the source is a file
+ * @param line the line, counted from 1; 0 unless the source is a file
  */
 public record Origin(Kind kind, String source, int line) implements Comparable<Origin> {
   public static final Origin ASSUMED = new Origin(Kind.ASSUMED, "", 0);
@@ -17,7 +17,7 @@ public record Origin(Kind kind, String source, int line) implements Comparable<O
           .thenComparing(Origin::source)
           .thenComparingInt(Origin::line);
 
-  /** From the strongest to the weakest. */
+  /** The kinds of origin, from the strongest to the weakest. */
   public enum Kind implements Keyword {
     MEASURED,
     STATED,

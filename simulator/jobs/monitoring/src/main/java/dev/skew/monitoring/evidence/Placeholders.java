@@ -5,7 +5,10 @@ import java.util.regex.Pattern;
 
 /** Recognizes text that a template engine or a deployment script still has to fill in. */
 public final class Placeholders {
-  /** As in {@code ${HOST}}, {@code $HOST}, {@code $(HOST)}, {@code __HOST__} and {@code <HOST>}. */
+  /**
+   * Matches a variable, as in {@code ${HOST}}, {@code $HOST}, {@code $(HOST)}, {@code __HOST__} and
+   * {@code <HOST>}.
+   */
   private static final Pattern VARIABLE =
       Pattern.compile(
           "[$%#]\\{[A-Za-z_]|\\$\\(?[A-Z][A-Z_]|__[A-Z][A-Z0-9_]{0,80}__|@[A-Z_]{2,80}@|(?<![?P])<[A-Z][A-Z_-]{1,80}>");

@@ -26,12 +26,15 @@ public final class Spellings {
         || (Math.min(one.length(), other.length()) >= MIN_LENGTH && differByOneEdit(one, other));
   }
 
-  /** Also accepts a name with a further word, as in {@code cart} and {@code cart-service}. */
+  /**
+   * Whether names are misspellings, or one has a further word, as in {@code cart} and {@code
+   * cart-service}.
+   */
   public static boolean areRelated(String first, String second) {
     return isMisspelling(first, second) || addsWord(first, second) || addsWord(second, first);
   }
 
-  /** Also accepts a name whose last word is cut short. */
+  /** Whether two different names are related, or the last word of one is cut short. */
   public static boolean areNear(String first, String second) {
     boolean isCutShort =
         Math.min(first.length(), second.length()) >= MIN_LENGTH

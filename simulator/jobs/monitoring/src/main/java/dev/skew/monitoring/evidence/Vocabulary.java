@@ -32,7 +32,7 @@ public final class Vocabulary {
     return names.contains(word);
   }
 
-  /** Empty for one of the names, and for a word that resembles none. */
+  /** Returns empty for one of the names, and for a word that resembles none. */
   public Optional<String> correct(String word) {
     if (names.isEmpty() || contains(word)) {
       return Optional.empty();

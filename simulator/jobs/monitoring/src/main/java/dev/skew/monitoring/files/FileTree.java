@@ -74,11 +74,7 @@ public final class FileTree {
     return new FileTree(root, candidate, LeftOut::belongsToTool).walk();
   }
 
-  /**
-   * The same without hidden entries, for a directory that is needed whole, such as a course.
-   *
-   * @throws BadInputException also if an entry cannot be opened
-   */
+  /** Lists the files, except hidden ones, of a directory that is needed whole, such as a course. */
   public static List<Path> files(Path root, Pattern candidate) {
     List<Entry> found = new FileTree(root, candidate, LeftOut::isHidden).walk();
     List<String> problems = found.stream().flatMap(each -> each.problem.stream()).toList();

@@ -45,7 +45,7 @@ record Environment(Map<String, String> variables, boolean isComplete) {
         isComplete && !container.hasSetting("env_file") && !container.hasSetting("envFrom"));
   }
 
-  /** Empty unless the files set it. */
+  /** Returns an empty string unless the files set it. */
   String stated(String name) {
     return variables.getOrDefault(name, "");
   }

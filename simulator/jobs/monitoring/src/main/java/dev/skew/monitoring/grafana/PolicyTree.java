@@ -126,7 +126,7 @@ final class PolicyTree {
         .toList();
   }
 
-  /** Without its children. */
+  /** Converts a policy to a route, without its children. */
   private Mapping route(ConfigFile policy) {
     Mapping route = ConfigTree.emptyMap(policy.origin());
     for (String key : policy.entries().keySet()) {

@@ -43,7 +43,7 @@ public final class ChartTemplate {
     this.file = RuleFile.read(path.toString(), rules.text(), dialect);
   }
 
-  /** For messages. */
+  /** Its name for messages. */
   public String name() {
     return path.toString();
   }

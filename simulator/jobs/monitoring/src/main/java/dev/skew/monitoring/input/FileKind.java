@@ -122,7 +122,10 @@ public enum FileKind {
     return keys.contains("topology") || keys.contains(ScenarioBase.KEY);
   }
 
-  /** Empty for a pipe, which can be read only once, and for a file that cannot be read. */
+  /**
+   * Returns an empty set for a pipe, which can be read only once, and for a file that cannot be
+   * read.
+   */
   public static Set<String> keysOf(Path file) {
     try {
       if (!Files.isRegularFile(file) || Files.size(file) > YamlTree.MAX_STREAM_CHARACTERS) {

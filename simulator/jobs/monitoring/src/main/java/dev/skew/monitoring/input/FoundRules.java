@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param isExtracted whether the rules had to be decoded or assembled, so that the file cannot be
  *     edited
  * @param problems the errors of extracted rules; those of others are found by reading the text
- * @param notes on the rules that the text lacks
+ * @param notes the notes on the rules that the text lacks
  */
 public record FoundRules(
     String file, String text, boolean isExtracted, List<String> problems, List<String> notes) {

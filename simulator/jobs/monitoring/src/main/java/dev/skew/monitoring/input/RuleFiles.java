@@ -83,7 +83,10 @@ public record RuleFiles(
     return new RuleArguments(dialect).read(paths, model);
   }
 
-  /** The same, but without paths, the built-in rules that apply to a system, under its profile. */
+  /**
+   * Reads rules under the profile of a system. Without paths, they are the built-in rules that
+   * apply to it.
+   */
   public static RuleFiles onSystem(List<Path> paths, Scenario system) {
     return paths.isEmpty()
         ? new RuleFiles(paths, new PresentSystems(system).rules(), system.model())

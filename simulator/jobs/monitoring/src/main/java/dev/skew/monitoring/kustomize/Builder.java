@@ -29,7 +29,7 @@ final class Builder {
   private final Repository repository;
   private final Patches patches;
 
-  /** By their directories, which have no trailing slash. */
+  /** The kustomizations, by their directories, which have no trailing slash. */
   private final NavigableMap<String, ConfigFile> kustomizations = new TreeMap<>();
 
   private final NavigableMap<String, List<Manifest>> byFile = new TreeMap<>();

@@ -26,7 +26,6 @@ public final class DisabledPaths {
   private static final Pattern COMMENTED_ITEM =
       Pattern.compile("\\s*+#\\s*+- ++([\\w./-]++)\\s*+(#.*)?");
 
-  /** The comment for each path. */
   private final Map<String, Origin> comments = new TreeMap<>();
 
   private record Inclusion(String from, String path) {}

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class Inclusions {
   private final Repository repository;
 
-  /** By their directories, which have no trailing slash. */
+  /** The kustomizations, by their directories, which have no trailing slash. */
   private final Map<String, ConfigFile> kustomizations = new TreeMap<>();
 
   /** A directory that Flux or Argo CD applies, with the files that this takes in. */

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** One operation of RFC 6902. */
 record JsonPatch(ConfigFile operation) {
-  /** Empty if the path does not exist, or the operation moves or copies a value. */
+  /** Returns empty if the path does not exist, or the operation moves or copies a value. */
   Optional<Mapping> apply(Mapping target) {
     List<String> path =
         Stream.of(operation.text("path").split("/", -1))

@@ -73,7 +73,7 @@ record MergePatch(boolean mergesLists) {
     return new ConfigTree.Sequence(items, target.origin());
   }
 
-  /** Empty for the items of a list that is replaced as a whole. */
+  /** Returns an empty string for the items of a list that is replaced as a whole. */
   private static String identityOf(String list, ConfigTree item) {
     return switch (list) {
       case "containers", "initContainers", "env", "volumes" -> item.textAt("name");

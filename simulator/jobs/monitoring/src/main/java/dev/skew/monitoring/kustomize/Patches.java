@@ -118,7 +118,7 @@ final class Patches {
                 .anyMatch(each -> each.isEmpty() || each.equals(namespace)));
   }
 
-  /** Empty if the patch deletes the object. */
+  /** Returns empty if the patch deletes the object. */
   private Optional<Resource> applyOne(ConfigFile patch, Resource resource) {
     if (patch.root().isList()) {
       Optional<Mapping> result = Optional.of(resource.tree());

@@ -47,7 +47,9 @@ public final class VerbatimFiles {
     reasons.keySet().removeAll(filled);
   }
 
-  /** Empty if something may fill in the file, or if neither program is known to apply it. */
+  /**
+   * Returns empty if something may fill in the file, or if neither program is known to apply it.
+   */
   public Optional<Fact> of(String file) {
     return Optional.ofNullable(reasons.get(file));
   }

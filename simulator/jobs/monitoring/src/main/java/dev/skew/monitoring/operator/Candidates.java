@@ -25,12 +25,14 @@ final class Candidates {
 
   private final List<Candidate> all;
 
-  /** By their names and by the values of their labels. */
+  /** The candidates, by their names and by the values of their labels. */
   private final Map<String, List<Candidate>> byWord = new TreeMap<>();
 
   private final Vocabulary words;
 
-  /** By the name and the value of a label, if the value is known. Never iterated. */
+  /**
+   * The candidates, by the name and the value of a label, if the value is known. Never iterated.
+   */
   private final Map<String, Map<Optional<String>, List<Candidate>>> byLabel = new HashMap<>();
 
   /** An object with its labels, which for a workload are those of its pods. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 record EnforcedLabel(String name, String value) {
 
-  /** Empty if the server enforces none, or exempts the resource. */
+  /** Returns empty if the server enforces none, or exempts the resource. */
   static Optional<EnforcedLabel> of(ConfigFile server, String kind, Identity resource) {
     String name = server.text("enforcedNamespaceLabel");
     return name.isEmpty() || isExempt(server, kind, resource)

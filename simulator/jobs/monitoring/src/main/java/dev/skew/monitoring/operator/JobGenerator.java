@@ -52,7 +52,7 @@ final class JobGenerator {
     this.server = server;
   }
 
-  /** One for each endpoint. Their names start with the prefix. */
+  /** One job for each endpoint. Their names start with the prefix. */
   List<ConfigFile> jobs(String prefix) {
     List<ConfigFile> jobs = new ArrayList<>();
     for (ConfigFile endpoint : kind.endpointsOf(monitor)) {

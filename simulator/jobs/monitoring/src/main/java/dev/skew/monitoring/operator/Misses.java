@@ -27,7 +27,7 @@ record Misses(Deployment deployment, TargetSearch search, ConfigFile server) {
   private static final Pattern INJECTED_PORT =
       Pattern.compile(".*(envoy|istio|linkerd|dapr|proxy).*|150\\d\\d|4191");
 
-  /** Empty if the job may have a target, or if nothing shows which object it is for. */
+  /** Returns empty if the job may have a target, or if nothing shows which object it is for. */
   Optional<Monitor.Miss> of(ScrapeConfig job, ConfigFile endpoint) {
     if (search.certain().isEmpty()) {
       return search
@@ -48,7 +48,8 @@ record Misses(Deployment deployment, TargetSearch search, ConfigFile server) {
   }
 
   /**
-   * For a job that selects ports of Services. Empty unless all of them lead to no port of a pod.
+   * The miss of a job that selects ports of Services. Empty unless all of them lead to no port of a
+   * pod.
    */
   Optional<Monitor.Miss> behindServices(ScrapeConfig job) {
     List<UndeclaredPort> ports =

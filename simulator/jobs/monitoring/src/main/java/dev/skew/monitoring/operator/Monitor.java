@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param selected the Services or workloads of the repository that it can select
  * @param jobs one for each endpoint
  * @param misses why some of the jobs find no target
- * @param isSelected by the server, which can still reject it
+ * @param isSelected whether the server selects it; the server can still reject it
  */
 public record Monitor(
     Manifest resource,

@@ -21,7 +21,7 @@ import java.util.Optional;
 /**
  * Which resources a Prometheus or an Alertmanager of the operator selects.
  *
- * @param namespace of the server; empty if it is not known
+ * @param namespace the namespace of the server; empty if it is not known
  */
 public record OperatorSelection(
     Manifest manifest, ConfigFile spec, Optional<String> namespace, Deployment deployment)
@@ -48,7 +48,10 @@ public record OperatorSelection(
         .toList();
   }
 
-  /** Such as {@code serviceMonitor}, which starts the names of its selectors and of its jobs. */
+  /**
+   * A prefix such as {@code serviceMonitor}, which starts the names of its selectors and of its
+   * jobs.
+   */
   static String prefixOf(Manifest resource) {
     String kind = resource.kind();
     return kind.equals("PrometheusRule")

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  * is expected.
  */
 final class SelectedJobs {
-  /** By their last segment. */
+  /** The names of jobs, by their last segment. */
   private final Map<String, Set<String>> byName = new TreeMap<>();
 
   SelectedJobs(List<RuleUnit> units) {

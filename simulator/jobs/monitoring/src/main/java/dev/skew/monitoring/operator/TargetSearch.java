@@ -73,7 +73,7 @@ final class TargetSearch {
     return certain.stream().map(Candidate::object).toList();
   }
 
-  /** Empty if it is known to select something. */
+  /** Returns empty if it is known to select something. */
   Optional<Meant> meant() {
     return meant;
   }

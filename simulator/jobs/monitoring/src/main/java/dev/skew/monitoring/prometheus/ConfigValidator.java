@@ -58,7 +58,7 @@ public final class ConfigValidator {
     return refusals.all();
   }
 
-  /** Empty if it is templated or invalid. */
+  /** Returns empty if it is templated or invalid. */
   static Optional<Long> defaultIntervalMillis(ConfigFile config) {
     Optional<Long> usual = Optional.of(DEFAULT_INTERVAL_MILLIS);
     return config

@@ -16,7 +16,7 @@ record InstalledRules(ConfigFile config, AnsibleTasks tasks) {
   private static final Fact IS_ONLY_PATH =
       Origin.ASSUMED.says("Prometheus sees a rule file only where its Ansible task installs it");
 
-  /** Empty unless the destinations of the configuration and of the file settle it. */
+  /** Returns empty unless the destinations of the configuration and of the file settle it. */
   Optional<Conclusion> loads(String id) {
     List<String> homes = destinationsOf(config.id());
     List<String> paths = destinationsOf(id);

@@ -19,11 +19,12 @@ import java.util.Optional;
  * A Prometheus or a like program that evaluates rules, as its configuration or its API describes
  * it.
  *
- * @param jobs also those that are {@linkplain ScrapeConfig#isActive not active}
+ * @param jobs the scrape jobs, including those that are {@linkplain ScrapeConfig#isActive not
+ *     active}
  * @param hasUnknownJobs whether jobs are also defined outside the inputs, as in any shared cluster
  * @param otherSources why it may have series that it does not scrape
  * @param container the one that runs it, if the repository shows it
- * @param version of Prometheus; empty if it is not known, or for another program
+ * @param version the version of Prometheus; empty if it is not known, or for another program
  */
 public record PrometheusServer(
     Origin origin,

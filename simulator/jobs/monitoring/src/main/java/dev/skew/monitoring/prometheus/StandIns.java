@@ -98,7 +98,10 @@ public final class StandIns {
     return value instanceof ConfigTree.Scalar scalar && scalar.isNull();
   }
 
-  /** Also drops what only Skew's reader rejects: empty entries, and limits that are no counts. */
+  /**
+   * Fills in the stand-ins, and drops what only Skew's reader rejects: empty entries, and limits
+   * that are no counts.
+   */
   private static ConfigTree fill(ConfigTree tree) {
     if (tree instanceof ConfigTree.Sequence list) {
       return new ConfigTree.Sequence(

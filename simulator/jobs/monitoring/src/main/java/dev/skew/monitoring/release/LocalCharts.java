@@ -41,7 +41,7 @@ final class LocalCharts {
   }
 
   /**
-   * For the charts that no resolved release installs, one release for each {@code values-ENV.yaml}.
+   * One release for each {@code values-ENV.yaml} of the charts that no resolved release installs.
    */
   List<Release> remaining() {
     List<Release> releases = new ArrayList<>();

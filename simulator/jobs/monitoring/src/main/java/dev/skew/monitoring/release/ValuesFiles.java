@@ -183,7 +183,10 @@ record ValuesFiles(Repository repository) {
                         .isPresent());
   }
 
-  /** As {@code values.yaml} is for {@code values-prod.yaml} and {@code prod/values.yaml}. */
+  /**
+   * Whether a file is the base of another, as {@code values.yaml} is for {@code values-prod.yaml}
+   * and {@code prod/values.yaml}.
+   */
   private static boolean isBaseOf(ConfigFile base, ConfigFile other) {
     Set<String> own = wordsOf(base);
     Set<String> others = wordsOf(other);

@@ -19,7 +19,7 @@ public final class AnsibleTasks {
 
   private final Repository repository;
 
-  /** By the name of the source; null until a question is asked. */
+  /** The tasks, by the name of the source; null until a question is asked. */
   private @Nullable Map<String, List<Task>> bySource;
 
   /**

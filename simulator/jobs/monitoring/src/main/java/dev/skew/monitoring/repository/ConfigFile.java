@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param id the path by which a {@link Mount} refers to it
  * @param problems collects what readers reject in the text that it was parsed from
  * @param lines gives the place in the repository for a line of that text
- * @param subjects of that text
+ * @param subjects the subjects of that text
  * @param isTemplate whether that text has placeholders, which can make it invalid until they are
  *     filled in
  * @param hasOptionalBlocks whether it had conditions or loops, of which each body was kept once
@@ -62,7 +62,7 @@ public record ConfigFile(
     return hasOptionalBlocks ? List.of(BLOCKS_PRESENT) : List.of();
   }
 
-  /** For a document that is generated from one that can have optional blocks. */
+  /** A copy for a document that is generated from one that can have optional blocks. */
   ConfigFile withOptionalBlocks(boolean hasAny) {
     return new ConfigFile(id, root, problems, lines, subjects, isTemplate, hasAny);
   }
@@ -89,7 +89,7 @@ public record ConfigFile(
     return new ConfigFile(id, value, problems, lines, subjects, isTemplate, hasOptionalBlocks);
   }
 
-  /** Empty if the value is absent or null. */
+  /** Returns empty if the value is absent or null. */
   public Optional<ConfigFile> part(String... keys) {
     return Optional.ofNullable(root.at(keys)).filter(value -> !value.isEmpty()).map(this::part);
   }

@@ -24,7 +24,7 @@ public sealed interface ConfigTree {
     return Optional.ofNullable(value);
   }
 
-  /** Empty unless there is a single value at the path. */
+  /** Returns an empty string unless there is a single value at the path. */
   default String textAt(String... keys) {
     return at(keys).map(value -> value instanceof Scalar scalar ? scalar.text() : "").orElse("");
   }
@@ -140,7 +140,7 @@ public sealed interface ConfigTree {
   }
 
   /**
-   * As a document, which every reader of a team's files accepts.
+   * Converts the tree to a document, which every reader of a team's files accepts.
    *
    * @param source gives the document its ID and its subjects, and tells whether it is a template
    */

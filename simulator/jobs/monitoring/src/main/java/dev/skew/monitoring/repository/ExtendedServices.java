@@ -82,7 +82,7 @@ final class ExtendedServices implements ComposeFile.Opener<ConfigFile> {
     return ConfigTree.of(value);
   }
 
-  /** In the long syntax. */
+  /** A moved volume, in the long syntax. */
   private static ConfigTree movedVolume(ConfigFile volume, String directory) {
     ComposeMount mount = ComposeMount.ofVolume(volume.root(), Variables::masked);
     return ConfigTree.emptyMap(volume.origin())

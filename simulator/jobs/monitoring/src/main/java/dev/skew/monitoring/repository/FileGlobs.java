@@ -12,7 +12,6 @@ public final class FileGlobs {
   private final Repository repository;
   private final List<String> playbooks;
 
-  /** For the variables in a file. */
   public FileGlobs(Repository repository, String variables) {
     this.repository = repository;
     List<String> found =

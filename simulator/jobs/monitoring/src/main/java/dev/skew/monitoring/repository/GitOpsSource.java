@@ -54,12 +54,15 @@ public record GitOpsSource(Kind kind, YamlValue settings, String namespace) {
         .toList();
   }
 
-  /** Empty for a directory, and for a release that refers to another object for its chart. */
+  /**
+   * Returns an empty string for a directory, and for a release that refers to another object for
+   * its chart.
+   */
   public String chart() {
     return settings.textAt("chart");
   }
 
-  /** From the root of its repository; empty for a chart from a registry. */
+  /** The path from the root of its repository; empty for a chart from a registry. */
   public String path() {
     return settings.textAt("path");
   }

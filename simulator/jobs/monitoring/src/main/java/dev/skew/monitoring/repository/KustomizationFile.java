@@ -51,7 +51,7 @@ public record KustomizationFile(YamlValue root) {
         .toList();
   }
 
-  /** Empty for a patch that is written in the kustomization itself. */
+  /** Returns empty for a patch that is written in the kustomization itself. */
   public static Optional<String> fileOf(YamlValue patch) {
     return Optional.of(patch.textAt("path") + patch.textAt())
         .filter(path -> !path.isEmpty() && !path.contains("\n"));

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /**
  * An object of the Kubernetes API.
  *
- * @param file after rendering and patching
+ * @param file the document after rendering and patching
  * @param source the YAML that the team wrote for it; the same as {@code file} if there is no other
  * @param unapplied the changes of its kustomizations that {@code file} lacks
  */
@@ -63,7 +63,7 @@ public record Manifest(
         .anyMatch(key -> key.contains("inject") || key.startsWith("dapr.io"));
   }
 
-  /** Such as {@code ServiceMonitor web}. */
+  /** Its kind and name, such as {@code ServiceMonitor web}. */
   @Override
   public String toString() {
     return kind() + " " + name();

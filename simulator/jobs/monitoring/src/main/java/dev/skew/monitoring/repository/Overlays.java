@@ -76,12 +76,12 @@ public final class Overlays {
     return unsettled.getOrDefault(object.id(), Set.of()).contains(key) ? stated.opened() : stated;
   }
 
-  /** Empty if it is not known. */
+  /** Returns empty if it is not known. */
   public Optional<String> nameOf(Manifest object) {
     return Optional.of(object.name()).filter(name -> !Placeholders.areIn(name));
   }
 
-  /** Empty if it is set at deployment. */
+  /** Returns empty if it is set at deployment. */
   public Optional<String> namespaceOf(Manifest object) {
     return Optional.of(object.file().text("metadata", "namespace"))
         .filter(

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 /**
  * An installation of a Helm chart.
  *
- * @param chart without its repository; for a chart of the team, the name of its {@code Chart.yaml}
- * @param version of the chart, as it is written; empty if it is not stated
+ * @param chart the chart, without its repository; for a chart of the team, the name of its {@code
+ *     Chart.yaml}
+ * @param version the version of the chart, as it is written; empty if it is not stated
  * @param layers the team's values; later ones override earlier ones
  * @param provenance has a doubt if some values are not in the files
  */
@@ -32,23 +33,23 @@ public record Release(
 
   private static final Pattern PINNED_MAJOR = Pattern.compile("[v^~=]?(\\d{1,4})(\\.[\\w.*+-]*)?");
 
-  /** Empty unless the version, or its range, fixes the first number. */
+  /** Returns empty unless the version, or its range, fixes the first number. */
   public Optional<Integer> majorVersion() {
     Matcher pinned = PINNED_MAJOR.matcher(version);
     return pinned.matches() ? Optional.of(Integer.parseInt(pinned.group(1))) : Optional.empty();
   }
 
-  /** False if the version is not known. */
+  /** Returns false if the version is not known. */
   public boolean isBefore(int major) {
     return majorVersion().filter(own -> own < major).isPresent();
   }
 
-  /** With values that override the earlier ones. */
+  /** A copy with values that override the earlier ones. */
   public Release plus(List<ConfigFile> more) {
     return with(Stream.concat(layers.stream(), more.stream()).toList(), provenance);
   }
 
-  /** With further values that are not known. */
+  /** A copy with further values that are not known. */
   public Release lacking(Fact reason) {
     return with(
         layers,
@@ -69,7 +70,10 @@ public record Release(
     return new Release(other, version, name, namespace, origin, layers, provenance);
   }
 
-  /** Without values. A name or a namespace that is empty or has a placeholder is unknown. */
+  /**
+   * Creates a release without values. A name or a namespace that is empty or has a placeholder is
+   * unknown.
+   */
   public static Release of(
       String chart, String version, String name, String namespace, Origin origin) {
     return new Release(

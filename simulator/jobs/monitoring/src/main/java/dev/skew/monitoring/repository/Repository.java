@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * The parsed files of a repository, for all of its environments.
  *
- * @param files by name
+ * @param files the files, by name
  * @param documents the documents that are not manifests, including the files inside other files
  * @param skipped the tests and examples that concern monitoring
  */

@@ -18,11 +18,11 @@ import java.util.regex.Pattern;
 /**
  * A file that may configure or deploy monitoring.
  *
- * @param name for messages, and for resolving the paths in it; with forward slashes
+ * @param name the name, for messages, and for resolving the paths in it; with forward slashes
  * @param path below the directory that was searched
  * @param content throws {@link BadInputException} if the file cannot be read
  * @param otherNames the names that symbolic links give it
- * @param location on the disk, if a search of a directory has found it
+ * @param location the path on the disk, if a search of a directory has found it
  */
 public record RepositoryFile(
     String name,
@@ -125,7 +125,7 @@ public record RepositoryFile(
     return new RepositoryFile(name, path, other, otherNames, location);
   }
 
-  /** Empty if the file cannot be read. */
+  /** Returns empty if the file cannot be read. */
   public Optional<String> text() {
     try {
       return Optional.of(content.get());

@@ -9,7 +9,10 @@ public record RepositoryPaths(Repository repository) {
   /** With fewer, a path could match by chance. */
   private static final int MIN_SEGMENTS = 2;
 
-  /** For a script, which may run in any directory, and may begin the path with a variable. */
+  /**
+   * Resolves a path in a script, which may run in any directory, and may begin the path with a
+   * variable.
+   */
   public Optional<String> fromScript(String script, String path) {
     String relative = path.replaceFirst("^\\$[^/]*/", "");
     List<String> candidates = below(script, relative);
@@ -23,7 +26,7 @@ public record RepositoryPaths(Repository repository) {
   }
 
   /**
-   * For a path from the root of the repository, which can lie above or below the searched
+   * Resolves a path from the root of the repository, which can lie above or below the searched
    * directory.
    */
   public Optional<String> fromRoot(String referrer, String path) {

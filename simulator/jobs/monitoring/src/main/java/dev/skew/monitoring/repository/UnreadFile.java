@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * A file about monitoring that could not be read, so that what it configures is unknown.
  *
- * @param id as in {@link ConfigFile#id}
+ * @param id the id, as in {@link ConfigFile#id}
  */
 public record UnreadFile(
     String id, Origin origin, Set<Subject> subjects, Cause cause, String detail) {

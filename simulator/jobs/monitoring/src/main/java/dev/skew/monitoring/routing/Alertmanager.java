@@ -34,7 +34,7 @@ public record Alertmanager(Part part, Optional<Router> router, Conclusion isInUs
     return new Alertmanager(router.part(), Optional.of(router), Conclusion.YES);
   }
 
-  /** One with the operator's default configuration, which notifies nobody. */
+  /** An Alertmanager with the operator's default configuration, which notifies nobody. */
   public static Alertmanager discarding(ConfigFile place) {
     return of(Router.ofRoot(place, "null", Conclusion.YES));
   }

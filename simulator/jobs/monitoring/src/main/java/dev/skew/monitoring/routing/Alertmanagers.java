@@ -116,7 +116,7 @@ public final class Alertmanagers {
     return container.program().endsWith("alertmanager");
   }
 
-  /** Empty unless all containers have one image. */
+  /** Returns empty unless all containers have one image. */
   private static Optional<Version> versionOf(List<Container> running) {
     return running.stream().map(Container::image).distinct().count() == 1
         ? running.get(0).version()

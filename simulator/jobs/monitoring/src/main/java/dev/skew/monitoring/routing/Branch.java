@@ -15,7 +15,7 @@ import java.util.Optional;
  * The routes, receivers and inhibitions that a resource such as an AlertmanagerConfig adds to a
  * tree.
  *
- * @param content as it is written, below a root that stands for that of the tree
+ * @param content the content as it is written, below a root that stands for that of the tree
  * @param namespace the matcher that the operator adds, if it does
  */
 public record Branch(

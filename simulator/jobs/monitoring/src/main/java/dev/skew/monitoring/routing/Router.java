@@ -76,12 +76,15 @@ public final class Router {
     return isComplete;
   }
 
-  /** False if only branches are known. */
+  /** Returns false if only branches are known. */
   public boolean hasBase() {
     return !routing.root().receiver().equals(RoutingBranches.OUTSIDE);
   }
 
-  /** Also those that the tree lacks, because they are refused or no Alertmanager selects them. */
+  /**
+   * All branches, including those that the tree lacks because they are refused or no Alertmanager
+   * selects them.
+   */
   public List<Branch> branches() {
     return branches;
   }
@@ -103,7 +106,7 @@ public final class Router {
     return sources.receiver(receiver.name()).origin();
   }
 
-  /** In the order of {@link Routing#inhibitions}. */
+  /** The source of each inhibition, in the order of {@link Routing#inhibitions}. */
   public List<RoutingSources.Entry> inhibitionSources() {
     return sources.inhibitions();
   }

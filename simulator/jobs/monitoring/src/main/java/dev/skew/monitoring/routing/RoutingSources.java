@@ -19,7 +19,7 @@ import java.util.Optional;
  * Where the parts of a routing are written, and what placeholders leave open about them.
  *
  * @param routes indexed by {@link Route#id}
- * @param receivers by their names in the routing
+ * @param receivers the receivers, by their names in the routing
  */
 public record RoutingSources(
     List<Entry> routes, Map<String, Destination> receivers, List<Entry> inhibitions) {

@@ -34,7 +34,7 @@ public record DataSource(
   /** One whose series the files do not show. */
   public static final DataSource OUTSIDE = new DataSource(List.of(), false, Conclusion.YES);
 
-  /** One for logs, or for another query language. */
+  /** A data source for logs, or for another query language. */
   public static DataSource foreign(Fact evidence) {
     return new DataSource(List.of(), false, Conclusion.unknown(Doubt.OTHER_RULER, evidence));
   }

@@ -57,7 +57,7 @@ public record RemoteRuler(
     return source.servers();
   }
 
-  /** As a server that has the jobs of its data source. */
+  /** Represents the ruler as a server that has the jobs of its data source. */
   public PrometheusServer toServer(
       Origin origin, PrometheusServer.Alerting alerting, Optional<Container> container) {
     List<PrometheusServer> servers = source.servers();

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Decides which rules a server loads. */
 public interface RuleLoading {
-  /** Empty if this kind of server has nothing to do with rules of that form. */
+  /** Returns empty if this kind of server has nothing to do with rules of that form. */
   Optional<Conclusion> loads(RuleUnit unit);
 
   /** The answer for one rule of a unit that the server may load. */

@@ -32,7 +32,7 @@ public record RuleUnit(
   public enum Form {
     /** Through {@code rule_files}. */
     FILE,
-    /** As a PrometheusRule that the operator selects. */
+    /** The rules are stored as a PrometheusRule that the operator selects. */
     RESOURCE,
     /** From the values of a chart or a playbook, through a template that Skew does not read. */
     VALUES,

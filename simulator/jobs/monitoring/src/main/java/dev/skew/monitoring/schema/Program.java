@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * The program that reads a configuration.
  *
- * @param name as the subject of a sentence, such as {@code Prometheus}
+ * @param name the name, as the subject of a sentence, such as {@code Prometheus}
  * @param version if it is empty, the keys of every version are accepted
  * @param isStrict whether it refuses a key that it does not have, instead of ignoring it
  */
@@ -21,12 +21,12 @@ public record Program(String name, Optional<Version> version, boolean isStrict) 
     return new Program(name, Optional.empty(), false);
   }
 
-  /** False if the version is not known. */
+  /** Returns false if the version is not known. */
   public boolean isAtLeast(int major, int minor) {
     return version.filter(each -> each.isAtLeast(major, minor)).isPresent();
   }
 
-  /** False if the version is not known. */
+  /** Returns false if the version is not known. */
   public boolean isBefore(int major, int minor) {
     return version.isPresent() && !isAtLeast(major, minor);
   }

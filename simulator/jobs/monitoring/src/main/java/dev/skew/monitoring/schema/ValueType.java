@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 
 /** The form that a value must have. */
 sealed interface ValueType {
-  /** As in "must be a list". */
+  /** The type in words, as in "must be a list". */
   String description();
 
   /** Considers only the value itself, and not those inside it. */

@@ -38,7 +38,7 @@ public record Discoverable(Manifest object, PartialLabels labels, List<String> s
     return INVALID.matcher(name).replaceAll("_");
   }
 
-  /** Empty if it is not known. */
+  /** Returns empty if it is not known. */
   public Optional<String> value(String label) {
     boolean isAbsent =
         !labels.known().containsKey(label)

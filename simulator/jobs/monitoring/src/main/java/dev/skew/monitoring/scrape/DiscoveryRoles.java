@@ -36,7 +36,7 @@ record DiscoveryRoles(ClusterObjects cluster, Overlays overlays) {
     return object.isService() ? service(object) : withPod(bare(object), object);
   }
 
-  /** One for each declared port, and one for each container without any. */
+  /** One target for each declared port, and one for each container without any. */
   private Stream<Discoverable> ofWorkload(Manifest workload) {
     return ofContainers(
         withPod(bare(workload).settling("service_").settling("endpoint"), workload), workload)
@@ -90,7 +90,7 @@ record DiscoveryRoles(ClusterObjects cluster, Overlays overlays) {
                     .with(META + "service_port_number", port.text("port")));
   }
 
-  /** One for each port of the Service, and one for each further port of its pods. */
+  /** One target for each port of the Service, and one for each further port of its pods. */
   private List<Discoverable> ofEndpoints(Manifest service, String role) {
     boolean isSlice = role.equals("endpointslice");
     String family = META + (isSlice ? role : "endpoint");

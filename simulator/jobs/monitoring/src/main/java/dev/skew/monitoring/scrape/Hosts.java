@@ -34,8 +34,8 @@ public final class Hosts {
   }
 
   /**
-   * Also accepts the names that Compose and Swarm generate, such as {@code shop-web-1} and {@code
-   * tasks.shop_web}.
+   * The services with this name, which may be one that Compose or Swarm generates, such as {@code
+   * shop-web-1} or {@code tasks.shop_web}.
    */
   public List<Container> resolve(String host) {
     String name = host.replaceFirst("^tasks\\.", "");

@@ -37,7 +37,7 @@ public final class TargetPrograms {
   /**
    * What the inputs say about a target.
    *
-   * @param names of its job, host, path, images and workload
+   * @param names the names of its job, host, path, images and workload
    * @param isOtherService whether it is a Compose service that is no exporter
    */
   public record Program(
@@ -100,7 +100,10 @@ public final class TargetPrograms {
     return new Program(role, exporter, withJob, isOtherService);
   }
 
-  /** From the most reliable to the least. The name of a job counts only without a container. */
+  /**
+   * The names that suggest a target's program, from the most reliable to the least. The name of a
+   * job counts only without a container.
+   */
   private static List<String> namesOf(ScrapeConfig job, Target target, List<Container> containers) {
     List<String> names = new ArrayList<>();
     // The image node is Node.js, although a job of that name is node_exporter's.

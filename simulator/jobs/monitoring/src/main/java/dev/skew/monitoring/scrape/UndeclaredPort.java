@@ -20,7 +20,7 @@ public record UndeclaredPort(Manifest service, String name, Origin origin, Targe
   private static final Pattern NAMED =
       Pattern.compile(Pattern.quote(Discoverable.POD_IP) + ":([\\d-]*+[a-z][a-z\\d-]*+)");
 
-  /** One for each Service that a job can scrape at no other port. */
+  /** One entry for each Service that a job can scrape at no other port. */
   public static List<UndeclaredPort> in(ScrapeConfig job) {
     Map<Manifest, List<Sighting>> byService =
         job.sightings().stream()

@@ -75,7 +75,7 @@ public final class SourceCode {
     return forms(metric).stream().filter(form -> form.contains("_")).anyMatch(index()::hasWord);
   }
 
-  /** Also accepts a name that the code puts together from a prefix and the rest. */
+  /** Whether the code has the name of a metric, or puts it together from a prefix and the rest. */
   public boolean mayDefine(String metric) {
     return names(metric)
         || forms(metric).stream().anyMatch(this::isComposed)

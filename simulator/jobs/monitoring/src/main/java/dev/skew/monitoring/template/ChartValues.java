@@ -27,7 +27,7 @@ public record ChartValues(Path path, String text, Optional<YamlValue> root) {
     return new ChartValues(path, text, documents.stream().findFirst());
   }
 
-  /** For messages. */
+  /** Its name for messages. */
   public String name() {
     return path.toString();
   }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The flags of a program of VictoriaMetrics. They start with one dash or two, and can be repeated.
  */
 record ContainerFlags(Container container) {
-  /** Also splits values at commas, except inside the braces of a pattern. */
+  /** The values of a flag, split at commas except inside the braces of a pattern. */
   List<String> values(String name) {
     return Stream.of("-", "--")
         .flatMap(dashes -> Flags.valuesOf(dashes + name, container.arguments()).stream())
@@ -29,7 +29,7 @@ record ContainerFlags(Container container) {
         .anyMatch(flag -> flag.equals("-" + name) || flag.equals("--" + name));
   }
 
-  /** For a switch that is off by default. */
+  /** Whether a switch that is off by default is on. */
   boolean isOn(String name) {
     return has(name) && values(name).stream().noneMatch(value -> value.matches("(?i)false|f|0"));
   }
@@ -39,7 +39,7 @@ record ContainerFlags(Container container) {
     return !container.hasOtherFiles() && !has("envflag.enable");
   }
 
-  /** From values of the form {@code name=value}. */
+  /** Reads labels from values of the form {@code name=value}. */
   PartialLabels labels(String name) {
     PartialLabels labels = PartialLabels.NONE;
     for (String pair : values(name)) {

@@ -81,7 +81,7 @@ final class Selection {
   /**
    * Whether a server selects a resource of either operator.
    *
-   * @param prefix of the server's two selectors for that kind, such as {@code rule}
+   * @param prefix the prefix of the server's two selectors for that kind, such as {@code rule}
    */
   Conclusion selects(Manifest server, String prefix, Manifest resource) {
     Conclusion stated = bySelectors(server, prefix, resource);

@@ -17,7 +17,7 @@ import java.util.List;
  *
  * @param servers the agents, and then the rulers
  * @param sources what a ruler can query, including the Prometheus servers of the repository
- * @param objections to the operator's resources
+ * @param objections the objections to the operator's resources
  */
 public record VictoriaServers(
     List<PrometheusServer> servers,

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * Lines to copy, which are never wrapped.
  *
- * @param language for syntax highlighting, such as {@code yaml}; may be empty
+ * @param language the language for syntax highlighting, such as {@code yaml}; may be empty
  */
 public record Code(String language, List<String> lines) implements Block {
 

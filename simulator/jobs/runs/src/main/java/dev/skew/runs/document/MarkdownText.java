@@ -15,7 +15,7 @@ final class MarkdownText {
 
   private MarkdownText() {}
 
-  /** For any position but the start of a line. Control characters become spaces. */
+  /** Escapes a text for any position but the start of a line. Control characters become spaces. */
   static String escape(String text) {
     return MARKUP.matcher(ControlCharacters.toSpaces(text)).replaceAll("\\\\$0");
   }

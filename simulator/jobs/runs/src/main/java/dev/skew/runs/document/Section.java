@@ -46,7 +46,7 @@ public record Section(String title, Text gist, String id, Set<Option> options, L
         title, gist, id, options, Stream.concat(blocks.stream(), more.stream()).toList());
   }
 
-  /** With a gist such as {@code 3 rules}. */
+  /** A copy with a gist such as {@code 3 rules}. */
   public Section counting(Collection<?> entries, String noun) {
     return withGist(Sentences.count(entries.size(), noun));
   }

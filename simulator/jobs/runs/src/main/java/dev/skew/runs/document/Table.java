@@ -20,7 +20,7 @@ public record Table(
     LAST_COLUMN,
     /** Each row and each note stays on one line, so that scripts can read it. */
     NONE,
-    /** For texts that are compared side by side. */
+    /** Wraps every column, for texts that are compared side by side. */
     EVERY_COLUMN
   }
 

@@ -97,7 +97,10 @@ public record Text(List<Span> spans) {
     return of(" ".repeat(spaces)).then(this);
   }
 
-  /** At least one line. Control characters become spaces, and no line ends with a space. */
+  /**
+   * Wraps the text into at least one line. Control characters become spaces, and no line ends with
+   * a space.
+   */
   List<Text> wrapped(int width, int hangingIndent) {
     Text shown = printable();
     String plain = shown.plain();

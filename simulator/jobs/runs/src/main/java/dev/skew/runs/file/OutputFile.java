@@ -85,7 +85,8 @@ public final class OutputFile implements AutoCloseable {
   }
 
   /**
-   * The same, with a {@link #path} that ends in an extension, for code that selects a format by it.
+   * A file that the user has named, with a {@link #path} that ends in an extension, for code that
+   * selects a format by it.
    */
   public static OutputFile named(Path file, String extension) {
     try {
@@ -107,7 +108,10 @@ public final class OutputFile implements AutoCloseable {
     }
   }
 
-  /** For an existing file in a directory that allows no new one. */
+  /**
+   * Stages the output in the temporary directory, for an existing file whose directory allows no
+   * new one.
+   */
   static OutputFile stagedElsewhere(Path file, String extension) throws IOException {
     Path elsewhere = Path.of(System.getProperty("java.io.tmpdir")).resolve(file.getFileName());
     return new OutputFile(file, followLinks(file), createBeside(elsewhere, extension, true), null);

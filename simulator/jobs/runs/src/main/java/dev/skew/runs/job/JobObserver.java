@@ -9,7 +9,10 @@ public interface JobObserver extends InputMessages {
   /** What the job is doing now. Each call replaces the previous text. */
   default void onActivity(String text) {}
 
-  /** The same while history is loaded, which can take so long that a log should show it too. */
+  /**
+   * Reports the activity while history is loaded, which can take so long that a log should show it
+   * too.
+   */
   default void onLoading(String text) {
     onActivity(text);
   }

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /** How the author of a request writes options, so that an error names them in the same way. */
 public enum OptionStyle {
-  /** On the command line: {@code --faults}. */
+  /** Names an option as on the command line: {@code --faults}. */
   FLAGS,
-  /** In a JSON body: {@code faults}. */
+  /** Names an option as in a JSON body: {@code faults}. */
   FIELDS;
 
   public String prefix() {

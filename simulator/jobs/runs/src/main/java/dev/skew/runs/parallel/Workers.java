@@ -43,7 +43,7 @@ public record Workers(Executor threads, int window) {
         });
   }
 
-  /** Like {@link #forEach}, but stops when {@code deliver} returns false. */
+  /** Delivers results as {@link #forEach} does, but stops when {@code deliver} returns false. */
   public <T, R> void forEachWhile(List<T> inputs, Function<T, R> task, BiPredicate<T, R> deliver) {
     Deque<Future<R>> pending = new ArrayDeque<>();
     Iterator<T> unsubmitted = inputs.iterator();

@@ -33,14 +33,13 @@ public final class BriefRun {
     return new Document(RunOpening.title(report), verdict(report), blocks);
   }
 
-  /** Without what to do, which would repeat the missed steps. */
+  /** The opening without what to do, which would repeat the missed steps. */
   private static Opening verdict(Report report) {
     Opening opening = new Opening();
     RunOpening.of(report).results().forEach(each -> opening.result(each.text()));
     return opening;
   }
 
-  /** Some entries of a run's timeline. */
   public static Section timeline(List<TimelineEntry> entries, Limit limit, String remedy) {
     return RunSections.timeline(limit.shown(entries))
         .then(limit.remainder(entries, hidden -> "And %d more; %s.".formatted(hidden, remedy)));

@@ -70,7 +70,7 @@ public record Detection(
     return delayUntil(firedNanos);
   }
 
-  /** The same for a later time, such as that of its page. */
+  /** The delay from the fault until a later time, such as that of its page. */
   public String delayUntil(long atNanos) {
     if (isSpurious) {
       return "not tested: no series";

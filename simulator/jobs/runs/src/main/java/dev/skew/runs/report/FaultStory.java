@@ -27,7 +27,8 @@ record FaultStory(RunOverview overview) {
   private record Timed(long atNanos, StoryRow row) {}
 
   /**
-   * @param steps of which those that the system produced get the rows that commands leave free
+   * @param steps the steps, of which those that the system produced get the rows that commands
+   *     leave free
    */
   Section section(RunStory.Room room, List<StepResult> steps) {
     List<Timed> rows = new ArrayList<>();
@@ -58,7 +59,7 @@ record FaultStory(RunOverview overview) {
     return fault.stepText().map(StoryRow::excerpt).orElseGet(() -> inWords(fault.command()));
   }
 
-  /** Without the duration, which the time of the row shows. */
+  /** A command in words, without the duration, which the time of the row shows. */
   private static String inWords(FaultCommand command) {
     String words = FaultGrammar.inWords(FaultCommand.of(command.fault(), command.nodes()));
     return words.isEmpty() || !command.fault().summary().isEmpty()
@@ -88,7 +89,7 @@ record FaultStory(RunOverview overview) {
     return byOccasion.values().stream().mapToInt(Integer::intValue).sum();
   }
 
-  /** From the first start to the last start or end. */
+  /** The period from the first start to the last start or end. */
   private static String span(List<InjectedFault> faults) {
     String start = DisplayText.shortClock(faults.get(0).startNanos());
     String end =

@@ -13,11 +13,11 @@ import java.util.stream.Collectors;
 /**
  * An alert that fired at one severity.
  *
- * @param firings at least one, in order of time
+ * @param firings the firings, at least one, in order of time
  */
 record FiredAlert(List<Detection> firings) {
 
-  /** In order of their first firing. */
+  /** The alerts, in order of their first firing. */
   static List<FiredAlert> in(
       AlertHistory alerts, List<InjectedFault> faults, Predicate<AlertEpisode> isSpurious) {
     Map<List<String>, List<AlertEpisode>> groups =

@@ -9,7 +9,8 @@ import java.util.stream.Stream;
 /**
  * A table with a row for each firing of each alert.
  *
- * @param maxFirings of an alert that fired more often, it shows the first firings and the last
+ * @param maxFirings the most rows for one alert; if that fired more often, the table shows the
+ *     first firings and the last
  */
 record FiringTable(RoutedAlerts routed, int maxFirings) {
 

@@ -92,7 +92,9 @@ public final class InjectedFault {
     return startNanos;
   }
 
-  /** Empty if it was never cleared, which includes one-time commands such as a clock step. */
+  /**
+   * Returns empty if it was never cleared, which includes one-time commands such as a clock step.
+   */
   public OptionalLong endNanos() {
     return active > 0 ? OptionalLong.empty() : OptionalLong.of(clearedNanos);
   }
@@ -132,7 +134,7 @@ public final class InjectedFault {
         && !(command.fault() instanceof TimeFault.Jump);
   }
 
-  /** False for an operator action. */
+  /** Returns false for an operator action. */
   boolean isFault() {
     return isFault;
   }

@@ -38,7 +38,7 @@ public record OverviewSections(Report report, RunOverview overview, Routing rout
         "User impact", RunSections.pairs(overview.impact().map(UserImpact::rows).orElse(Map.of())));
   }
 
-  /** With each command in full, so that it can be copied. */
+  /** The faults, with each command in full, so that it can be copied. */
   Block faults() {
     return faults(OverviewSections::fullCommand);
   }
@@ -74,7 +74,7 @@ public record OverviewSections(Report report, RunOverview overview, Routing rout
     return Text.code(fault.commandLine());
   }
 
-  /** Without the first word, and without a duration that the span already shows. */
+  /** A command without the first word, and without a duration that the span already shows. */
   private static Text shortCommand(InjectedFault fault) {
     String command = fault.commandLine().replaceFirst("chaos ", "");
     boolean spanIsDuration = fault.endNanos().isPresent() && !fault.isRepeated();

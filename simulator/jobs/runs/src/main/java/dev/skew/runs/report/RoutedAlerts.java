@@ -95,7 +95,7 @@ record RoutedAlerts(
         .map(each -> describe(each.getValue()) + " reached nobody: " + each.getKey());
   }
 
-  /** Empty if a receiver learned of any instance. */
+  /** Returns an empty list if a receiver learned of any instance. */
   private List<String> reasons(Detection firing) {
     if (instancesOf(firing).anyMatch(each -> !each.receipts().isEmpty())) {
       return List.of();

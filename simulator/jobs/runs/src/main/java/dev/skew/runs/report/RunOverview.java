@@ -140,12 +140,12 @@ public final class RunOverview implements RunListener {
     return start;
   }
 
-  /** Empty unless the scenario is an application. */
+  /** Returns empty unless the scenario is an application. */
   public Optional<UserImpact> impact() {
     return Optional.of(harm).filter(any -> isApplication);
   }
 
-  /** The same for the requests of any scenario. */
+  /** The impact on the requests of any scenario. */
   UserImpact harm() {
     return harm;
   }
@@ -183,7 +183,7 @@ public final class RunOverview implements RunListener {
         audit::isSpurious);
   }
 
-  /** Empty if no alert fired. */
+  /** Returns empty if no alert fired. */
   Optional<RoutedAlerts> routedAlerts(Routing routing, long endNanos) {
     List<FiredAlert> fired = firedAlerts();
     if (monitoring == null || fired.isEmpty()) {

@@ -165,7 +165,10 @@ public final class RunSections {
     return Table.Row.of(status, Text.of(criterion.title()), Text.of(criterion.detail()));
   }
 
-  /** As wide as "NOT MET", so that the reports of a passed and a failed run line up in a diff. */
+  /**
+   * Pads a status to the width of "NOT MET", so that the reports of a passed and a failed run line
+   * up in a diff.
+   */
   static Text status(String word, boolean isGood, boolean isBad) {
     Tone otherwise = isBad ? Tone.BAD : Tone.FAINT;
     return Text.of(isGood ? Tone.GOOD : otherwise, "%-7s".formatted(word));

@@ -16,7 +16,9 @@ public final class RunStory {
    */
   public record Room(int faults, int pages, int periods, int reasons, boolean explains) {
 
-    /** In descending order. With less than the last, the story would make no sense. */
+    /**
+     * The sizes of a story, largest first. With less than the last, the story would make no sense.
+     */
     public static final List<Room> CHOICES =
         List.of(
             new Room(12, 8, 4, 8, true),

@@ -33,7 +33,7 @@ public final class StorySection {
     return of(steps, false).then(Paragraph.of(Tone.FAINT, key));
   }
 
-  /** Also has the commands, and what the run showed of each step. */
+  /** The section with the commands, and what the run showed of each step. */
   public static Section full(List<StepResult> steps) {
     return of(steps, true);
   }

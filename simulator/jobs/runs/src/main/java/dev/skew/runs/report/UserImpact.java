@@ -90,7 +90,7 @@ public final class UserImpact {
     return rows;
   }
 
-  /** In order of time. */
+  /** The periods of impact, in order of time. */
   List<Period> periods() {
     List<Period> periods = new ArrayList<>();
     for (int from = 0; from < steps; ) {

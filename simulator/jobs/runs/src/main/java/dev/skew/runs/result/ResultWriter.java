@@ -3,7 +3,6 @@ package dev.skew.runs.result;
 /** Writes run results in one output format. */
 public interface ResultWriter {
 
-  /** Writes the result of a single run. */
   void writeSingle(FinishedRun run);
 
   /** Writes one run of a sweep; runs arrive in seed order. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A step of a story as JSON has it; see {@code StepResult} in {@code openapi.yaml}. Servers store
  * it, so the names of its components must stay.
  *
- * @param recorded in RFC 3339, as is the simulated time
+ * @param recorded the recorded time, in RFC 3339, as is the simulated time
  */
 public record StepJson(
     String name,

@@ -128,7 +128,6 @@ public final class SweepSummary {
         .count();
   }
 
-  /** The assumptions of the scenario. */
   public List<String> assumptions() {
     return assumptions;
   }
@@ -196,7 +195,7 @@ public final class SweepSummary {
     return verdict().equals(Optional.of(Verdict.PASSED));
   }
 
-  /** Empty while the verdict depends on seeds that have not run. */
+  /** Returns empty while the verdict depends on seeds that have not run. */
   public Optional<Verdict> verdict() {
     if (failed > 0) {
       return Optional.of(Verdict.FAILED);

@@ -63,7 +63,7 @@ record Address(String scheme, String host, int port, boolean isCertain, boolean 
    * The addresses in a setting. A host takes the port of a variable beside it, as DB_HOST does that
    * of DB_PORT.
    *
-   * @param variables by their names in upper case
+   * @param variables the variables, by their names in upper case
    */
   static List<Address> in(Setting setting, Map<String, String> variables) {
     String key = setting.key().toUpperCase(Locale.ROOT);

@@ -55,7 +55,7 @@ record CorrectedMetrics(
     }
   }
 
-  /** For a draft from rules alone, which is a built-in system. */
+  /** Rejects the corrections of metrics in a draft from rules alone, which is a built-in system. */
   static void rejectAll(Corrections corrections, Notes notes) {
     corrections.ofMonitoring(MonitoringCorrection.class).stream()
         .filter(each -> each instanceof Scraped || each instanceof Meaning)

@@ -85,7 +85,7 @@ public final class Corrections {
   /**
    * A correction as the user has stated it.
    *
-   * @param statement without its citation, such as {@code web:stock=optional}
+   * @param statement the statement, without its citation, such as {@code web:stock=optional}
    */
   public record Stated(String statement, Citation citation) {
     /** What it is about, such as {@code web:stock}. */
@@ -117,7 +117,7 @@ public final class Corrections {
     return parse(lines, ComponentNames.NONE);
   }
 
-  /** The same, with the names of a draft, by which {@link #keyOf} compares subjects. */
+  /** Reads corrections with the names of a draft, by which {@link #keyOf} compares subjects. */
   public static Corrections parse(List<String> lines, ComponentNames names) {
     if (lines.size() > MAX_LINES) {
       throw new InitException(
@@ -377,7 +377,6 @@ public final class Corrections {
         .toList();
   }
 
-  /** The environment to read. */
   public Optional<String> environment() {
     return ofType(Environment.class).map(Environment::name).findFirst();
   }

@@ -60,7 +60,10 @@ final class Dependencies {
         .isPresent();
   }
 
-  /** From the strongest evidence to the weakest, since each step looks at the calls so far. */
+  /**
+   * Adds the calls, from the strongest evidence to the weakest, since each step looks at the calls
+   * so far.
+   */
   private void addStatedCalls() {
     List<Node> callers =
         nodesOf(inventory.components()).stream()

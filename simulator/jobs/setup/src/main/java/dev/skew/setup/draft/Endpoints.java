@@ -25,7 +25,7 @@ record Endpoints(List<Endpoint> list) {
   /**
    * A method and a route.
    *
-   * @param share of the requests of the service
+   * @param share the share of the requests of the service
    * @param meanSeconds infinite if it is unknown
    */
   record Endpoint(String name, double share, double meanSeconds) {

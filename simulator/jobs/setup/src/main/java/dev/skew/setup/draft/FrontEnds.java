@@ -140,7 +140,7 @@ final class FrontEnds {
     }
   }
 
-  /** Empty for any host, and for one that a scenario cannot have. */
+  /** Returns an empty string for any host, and for one that a scenario cannot have. */
   private static String hostOf(Inventory.Route route) {
     String host = route.host().toLowerCase(Locale.ROOT).replace("*", "www");
     return HOST.matcher(host).matches() ? host : "";

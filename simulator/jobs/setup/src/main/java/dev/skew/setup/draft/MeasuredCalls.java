@@ -116,7 +116,7 @@ final class MeasuredCalls {
     }
   }
 
-  /** Empty for telemetry, and for a component that has been left out. */
+  /** Returns empty for telemetry, and for a component that has been left out. */
   private Optional<Node> addOutside(Node caller, ObservedCall call, Optional<Product> product) {
     String host = call.callee();
     String name = OutsideHosts.nameOf(host);

@@ -102,7 +102,7 @@ final class MemoryLimits {
         .reduce((earlier, later) -> later);
   }
 
-  /** For a match whose groups are a number and the prefix of its unit. */
+  /** Converts a match whose groups are a number and the prefix of its unit. */
   private static double bytes(MatchResult amount, int base) {
     int power = List.of("", "k", "m", "g").indexOf(amount.group(2).toLowerCase(Locale.ROOT));
     return Double.parseDouble(amount.group(1)) * StrictMath.pow(base, power);

@@ -21,7 +21,7 @@ sealed interface MonitoringCorrection {
   String METRIC = "metric/";
   String RECEIVER = "receiver/";
 
-  /** As it was written, and as it is withdrawn. */
+  /** The subject as it was written, and as it is withdrawn. */
   String subject();
 
   /** Whether Prometheus has the series of a component, or of an exporter's job. */

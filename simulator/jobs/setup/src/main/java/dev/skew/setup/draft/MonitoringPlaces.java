@@ -50,7 +50,10 @@ record MonitoringPlaces(Inventory inventory, Optional<Platform> platform, List<S
     return settings;
   }
 
-  /** Empty unless the server has only one zone to run in, or is spread over all that it can use. */
+  /**
+   * Returns an empty list unless the server has only one zone to run in, or is spread over all that
+   * it can use.
+   */
   private List<String> zonesOfReplicas(Component server) {
     if (zones.isEmpty()) {
       return Collections.nCopies(server.replicas(), ONLY_REGION);

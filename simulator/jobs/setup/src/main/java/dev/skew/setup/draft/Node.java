@@ -115,16 +115,16 @@ final class Node {
   /** For an application, the stack that its files or metrics show. */
   Optional<RuntimeDraft> runtime = Optional.empty();
 
-  /** For Redis, what its exporter shows. */
+  /** What the exporter of a Redis node shows. */
   Optional<RedisUsage> usage = Optional.empty();
 
   /** The zones to which the inputs confine its instances; empty for all. */
   List<String> zones = List.of();
 
-  /** For an ingress, how users reach it. */
+  /** How users reach an ingress. */
   Site site = Site.UNNAMED;
 
-  /** For a simulated system, its settings in the scenario, by top-level key. */
+  /** The settings of a simulated system in the scenario, by top-level key. */
   Map<String, Object> sections = Map.of();
 
   private final ProgramKind program;

@@ -29,12 +29,12 @@ import java.util.stream.Stream;
 
 /** The nodes of a draft, under names that a scenario accepts. */
 final class Nodes {
-  /** As many as a scenario takes. */
+  /** The most aliases that a scenario takes. */
   private static final int MAX_ALIASES = 100;
 
   private final Map<String, Node> byName = new LinkedHashMap<>();
 
-  /** By the plain names and host names of their components. */
+  /** The nodes, by the plain names and host names of their components. */
   private final Map<String, Node> byComponent = new TreeMap<>();
 
   /** The stem of the name of the simulated database, by the title of its product. */
@@ -323,7 +323,7 @@ final class Nodes {
     byComponent.values().removeIf(node::equals);
   }
 
-  /** By its name in the draft, or that of one of its components. */
+  /** Finds a node by its name in the draft, or that of one of its components. */
   Optional<Node> find(String name) {
     return Optional.ofNullable(byName.get(name)).or(() -> findPlain(name));
   }

@@ -65,7 +65,7 @@ final class Pools {
   /**
    * Adds the limits to the sections of the databases.
    *
-   * @param workers of an instance
+   * @param workers the workers of an instance
    */
   Pools(List<Node> order, Load load, ToIntFunction<Node> workers, Notes notes) {
     this.load = load;

@@ -28,7 +28,7 @@ final class ProbeDraft {
   private final ScrapeMatcher matcher;
   private final Notes notes;
 
-  /** By the URL that the simulated prober requests. */
+  /** The scrapes, by the URL that the simulated prober requests. */
   private final Map<String, Scrape> byUrl = new LinkedHashMap<>();
 
   /** The path that is probed at each service, other than the root. Never iterated. */

@@ -147,7 +147,7 @@ final class References {
         .filter(each -> each.kind().holdsData());
   }
 
-  /** By the last word but one, as in {@code ORDERS_REDIS_HOST}. */
+  /** Finds a product by the last word but one, as in {@code ORDERS_REDIS_HOST}. */
   private static Optional<Product> namedByKey(String key) {
     String word = key.replaceFirst("(?i).*?([a-z0-9]+)[^a-z0-9]+[a-z]+$", "$1");
     return Address.isAddressKey(key) ? Products.byWord(word) : Optional.empty();

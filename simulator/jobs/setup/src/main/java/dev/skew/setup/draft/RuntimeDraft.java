@@ -28,7 +28,10 @@ record RuntimeDraft(
 
   static final int MAX_SIZE = 100_000;
 
-  /** Empty unless one stack has a stronger sign than the others, and that is more than a hint. */
+  /**
+   * Returns empty unless one stack has a stronger sign than the others, and that is more than a
+   * hint.
+   */
   static Optional<RuntimeDraft> of(Node node, Collection<String> metrics, Notes notes) {
     SpringSettings spring = SpringSettings.of(node);
     Optional<RuntimeDraft> runtime = recognize(node, metrics, notes);
@@ -122,7 +125,7 @@ record RuntimeDraft(
     return spring.flatMap(SpringSettings::workers).or(() -> stated(stack.sizes().workers()));
   }
 
-  /** Of each worker. */
+  /** The threads of each worker. */
   Optional<Integer> threads() {
     return stated(stack.sizes().threads());
   }

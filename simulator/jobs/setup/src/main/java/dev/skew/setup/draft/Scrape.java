@@ -7,7 +7,7 @@ import java.util.Optional;
 /** One target of one job of the team's Prometheus. */
 record Scrape(ScrapeConfig job, Target target) {
 
-  /** Empty if discovery or a placeholder decides it. */
+  /** Returns empty if discovery or a placeholder decides it. */
   Optional<String> jobLabel() {
     return target.labels().value("job").filter(name -> !name.isEmpty());
   }

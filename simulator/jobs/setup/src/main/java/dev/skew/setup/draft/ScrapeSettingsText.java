@@ -92,8 +92,8 @@ final class ScrapeSettingsText {
   }
 
   /**
-   * Without directories or the address of a server, so that a draft is the same wherever it is
-   * made.
+   * Names a place without directories or the address of a server, so that a draft is the same
+   * wherever it is made.
    */
   static String source(Origin place) {
     if (place.isInFile() && SourceFile.Rendered.isName(place.source())) {
@@ -116,7 +116,7 @@ final class ScrapeSettingsText {
     return plain;
   }
 
-  /** Without the keys that have their default. */
+  /** A relabeling step without the keys that have their default. */
   private static Object step(RelabelConfig step) {
     Map<String, Object> fields = fields(step);
     fields.entrySet().removeAll(fields(RelabelConfig.DEFAULT).entrySet());

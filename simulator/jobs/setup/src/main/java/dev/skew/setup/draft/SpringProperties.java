@@ -26,7 +26,7 @@ final class SpringProperties {
   /** No property of interest has more parts. */
   private static final int MAX_DEPTH = 6;
 
-  /** From the highest precedence to the lowest. */
+  /** The sources of properties, from the highest precedence to the lowest. */
   private enum Source {
     ARGUMENT,
     JSON,
@@ -50,12 +50,12 @@ final class SpringProperties {
     return byName.containsKey(relaxed(name));
   }
 
-  /** Empty unless a known value is a whole number. */
+  /** Returns empty unless a known value is a whole number. */
   Optional<Integer> number(String name) {
     return value(name).filter(text -> text.matches("-?\\d{1,9}")).map(Integer::valueOf);
   }
 
-  /** Empty unless a known value is true or false. */
+  /** Returns empty unless a known value is true or false. */
   Optional<Boolean> flag(String name) {
     return value(name)
         .filter(text -> text.matches("(?i)true|on|yes|1|false|off|no|0"))

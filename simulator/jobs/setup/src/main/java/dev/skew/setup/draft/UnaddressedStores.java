@@ -25,7 +25,7 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside) {
     }
   }
 
-  /** For a value such as {@code postgres://:5432/shop}. */
+  /** Adds the store of a value such as {@code postgres://:5432/shop}. */
   private void addByScheme(Node caller, Setting setting) {
     Matcher url = WITHOUT_HOST.matcher(setting.value());
     if (url.matches()) {
@@ -37,7 +37,7 @@ record UnaddressedStores(Nodes nodes, OutsideHosts outside) {
     }
   }
 
-  /** For a name such as {@code REDIS_URL} or {@code POSTGRES_USER}. */
+  /** Adds the store of a name such as {@code REDIS_URL} or {@code POSTGRES_USER}. */
   private void addByName(Node caller, Setting setting) {
     Optional<Product> product =
         Products.byWord(setting.key())

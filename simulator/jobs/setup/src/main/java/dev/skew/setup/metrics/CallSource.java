@@ -34,7 +34,7 @@ interface CallSource {
   /** The name of the series that count the calls. */
   String counter();
 
-  /** Empty if the program that exports a series is the caller. */
+  /** Returns empty if the program that exports a series is the caller. */
   default Optional<Side> caller() {
     return Optional.empty();
   }

@@ -205,7 +205,7 @@ final class Calls {
     return source.callee().namesIn(series.labels);
   }
 
-  /** Empty for users, and for callers outside the selected namespaces. */
+  /** Returns an empty string for users, and for callers outside the selected namespaces. */
   private String caller(Series series) {
     if (source.caller().isEmpty()) {
       return series.program.name();
@@ -229,7 +229,10 @@ final class Calls {
     return source.kind(series.labels);
   }
 
-  /** From its own label, or else from the callee's address; 0 if it is unknown. */
+  /**
+   * The port of a series, from its own label, or else from the callee's address; 0 if it is
+   * unknown.
+   */
   private int port(Series series) {
     String port = source.port(series.labels);
     if (port.matches("\\d{1,5}")) {
@@ -256,7 +259,7 @@ final class Calls {
     return labels.map(Calls::host).filter(each -> !each.isEmpty());
   }
 
-  /** Empty unless the value of a label has a plain name. */
+  /** Returns an empty string unless the value of a label has a plain name. */
   private static String host(String value) {
     return parse(value)
         .map(address -> address.group("host"))

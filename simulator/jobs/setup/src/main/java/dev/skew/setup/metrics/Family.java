@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * The series of one metric of one program.
  *
- * @param series by the suffix of their name; the value of a counter is its count or its rate
+ * @param series the series, by the suffix of their name; the value of a counter is its count or its
+ *     rate
  */
 record Family(String name, Binding.Form form, Map<String, Map<Labels, Double>> series) {
 

@@ -142,9 +142,7 @@ public final class Measurements {
     return RedisUsage.GAUGES.contains(gauge) || gauge.equals(NODE_LABELS);
   }
 
-  /**
-   * Of a server's metrics, those to ask for: calls, the kept ones, one of each exporter and sign.
-   */
+  /** The metrics of a server to ask for: calls, the kept ones, one of each exporter and sign. */
   public List<String> select(List<String> names) {
     Set<Object> seen = new HashSet<>();
     List<String> selected = new ArrayList<>(List.of("up"));
@@ -316,9 +314,9 @@ public final class Measurements {
   }
 
   /**
-   * One for each caller, callee and kind, with the better sources first. If two entries turn out to
-   * have names of the same services, add them if their evidence is equal, and else take the first.
-   * Each invocation computes them anew.
+   * One entry for each caller, callee and kind, with the better sources first. If two entries turn
+   * out to have names of the same services, add them if their evidence is equal, and else take the
+   * first. Each invocation computes them anew.
    */
   public List<ObservedCall> calls() {
     return Calls.of(calls, this::isSelected);

@@ -170,7 +170,7 @@ public final class ObservedBindings {
         "assumed", isConfirmed ? null : true);
   }
 
-  /** Empty if the label has values that the attribute cannot be mapped to. */
+  /** Returns empty if the label has values that the attribute cannot be mapped to. */
   private static Optional<Object> rule(String attribute, List<String> values) {
     String variable = "${" + attribute + "}";
     if (attribute.equals("status") && (has(values, CODE) || has(values, CLASS))) {

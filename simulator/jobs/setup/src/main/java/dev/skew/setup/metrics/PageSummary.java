@@ -48,7 +48,7 @@ public final class PageSummary implements PageReader.Sink {
   /**
    * Starts a summary.
    *
-   * @param name of the program, unless the series have a job
+   * @param name the name of the program, unless the series have a job
    * @param nowSeconds when the page was fetched, if that is known
    */
   public PageSummary(Measurements into, String name, OptionalDouble nowSeconds) {
@@ -57,7 +57,9 @@ public final class PageSummary implements PageReader.Sink {
     this.nowSeconds = nowSeconds;
   }
 
-  /** For a saved page, which is named after its program, as in {@code orders-metrics.txt}. */
+  /**
+   * Summarizes a saved page, which is named after its program, as in {@code orders-metrics.txt}.
+   */
   public static PageSummary ofFile(Measurements into, String file) {
     String name =
         file.replaceFirst(".*[/\\\\]", "")

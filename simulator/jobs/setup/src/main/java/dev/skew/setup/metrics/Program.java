@@ -52,7 +52,7 @@ public final class Program {
     return name;
   }
 
-  /** Empty for a page. */
+  /** Returns an empty string for a page. */
   public String job() {
     return job;
   }
@@ -99,7 +99,9 @@ public final class Program {
     return List.copyOf(products);
   }
 
-  /** Empty unless it is a service. It is computed once, so all series must have been added. */
+  /**
+   * Returns empty unless it is a service. It is computed once, so all series must have been added.
+   */
   public Optional<Traffic> traffic() {
     if (!isAnalyzed && exporters.isEmpty()) { // a simulated server has its own request metrics
       traffic = Traffic.of(families(), hasRates);

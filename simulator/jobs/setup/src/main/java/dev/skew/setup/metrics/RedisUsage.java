@@ -34,7 +34,7 @@ public final class RedisUsage {
     this.exporter = exporter;
   }
 
-  /** Of the lookups of all commands, including those of a job library. */
+  /** The hit ratio of the lookups of all commands, including those of a job library. */
   public Optional<Double> hitRatio() {
     double hits = sum(HITS, any -> true);
     return hits > 0 && exporter.samples.containsKey(MISSES)
@@ -54,7 +54,10 @@ public final class RedisUsage {
     return Optional.of(gets()).filter(rate -> rate > 0 && exporter.hasRates);
   }
 
-  /** Of the database with the most expiring keys; empty unless those are most of its keys. */
+  /**
+   * The expiry of the database with the most expiring keys; empty unless those are most of its
+   * keys.
+   */
   public Optional<Expiry> expiry() {
     return exporter
         .gaugesOf(EXPIRING_KEYS)

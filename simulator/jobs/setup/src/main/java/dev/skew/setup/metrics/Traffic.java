@@ -64,7 +64,7 @@ public record Traffic(
     }
   }
 
-  /** Empty if no metric counts the requests that the program answers. */
+  /** Returns empty if no metric counts the requests that the program answers. */
   static Optional<Traffic> of(List<Family> families, boolean hasRates) {
     List<Family> requests = requests(families);
     if (requests.isEmpty()) {

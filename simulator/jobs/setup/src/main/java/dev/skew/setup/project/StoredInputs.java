@@ -111,7 +111,7 @@ public record StoredInputs(
   }
 
   /**
-   * Empty unless the directory has a draft that recorded its inputs.
+   * Returns empty unless the directory has a draft that recorded its inputs.
    *
    * @throws BadInputException if the record is damaged, or one of its files is gone
    */

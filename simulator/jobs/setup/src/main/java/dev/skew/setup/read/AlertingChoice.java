@@ -34,7 +34,7 @@ public final class AlertingChoice {
   private final NamespaceVariables variables;
   private final Notes notes;
 
-  /** By the names of the monitoring's files. */
+  /** The chosen rules, by the names of the monitoring's files. */
   private final Map<String, SourceFile> chosenRules = new LinkedHashMap<>();
 
   private final Map<String, SourceFile> chosenRoutings = new LinkedHashMap<>();
@@ -255,7 +255,6 @@ public final class AlertingChoice {
     return ruleTexts.getOrDefault(file, "");
   }
 
-  /** The names of the files that have rules. */
   public List<String> ruleFiles() {
     return groups.stream().map(RuleGroup::file).distinct().toList();
   }

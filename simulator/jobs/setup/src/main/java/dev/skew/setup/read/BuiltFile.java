@@ -60,7 +60,7 @@ record BuiltFile(
         + problem.message();
   }
 
-  /** Empty for the line 0, which stands for the whole file. */
+  /** Returns empty for the line 0, which stands for the whole file. */
   private Optional<Origin> originOf(int line) {
     return line < 1 || line > origins.size()
         ? Optional.empty()

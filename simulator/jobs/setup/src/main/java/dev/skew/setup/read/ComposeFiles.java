@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Chooses among the Compose files of a repository. */
 record ComposeFiles(Documents documents, Environments environments) {
 
-  /** In the order in which Compose looks for them. */
+  /** The usual file names, in the order in which Compose looks for them. */
   private static final List<String> USUAL =
       List.of("compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml");
 
@@ -111,8 +111,8 @@ record ComposeFiles(Documents documents, Environments environments) {
   }
 
   /**
-   * False for the data stores and mocks that a developer starts beside the application. An invalid
-   * file can have one.
+   * Returns false for the data stores and mocks that a developer starts beside the application. An
+   * invalid file can have one.
    */
   boolean hasApplication(List<SourceFile> files) {
     return files.stream()

@@ -189,7 +189,10 @@ final class DeploymentFiles {
     return rendered;
   }
 
-  /** From general to specific: shared values, then those of production, then of production-eu. */
+  /**
+   * The values of a chart, from general to specific: shared values, then those of production, then
+   * of production-eu.
+   */
   private List<SourceFile> valuesOf(Part chart) {
     Comparator<String> generalFirst =
         Comparator.comparing((String name) -> !name.equals(Environments.DEFAULT))

@@ -60,7 +60,7 @@ record Directive(List<String> words, int line, List<Directive> block) {
       return directives;
     }
 
-    /** Also skips comments. Returns false at the end of the text. */
+    /** Skips white space and comments. Returns false at the end of the text. */
     private boolean skipSpace() {
       boolean isComment = false;
       while (at < text.length()) {

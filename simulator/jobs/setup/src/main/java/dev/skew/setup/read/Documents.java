@@ -89,7 +89,6 @@ public final class Documents {
     return of(file).stream().anyMatch(each -> !RuleDocument.in(each).isEmpty());
   }
 
-  /** The Kubernetes objects in some files. */
   List<YamlValue> objects(List<SourceFile> files) {
     return files.stream().flatMap(each -> of(each).stream()).flatMap(Manifests::in).toList();
   }

@@ -19,7 +19,7 @@ final class EnvironmentFiles {
         .over(textsOf(find(compose, ".env", notes).stream().toList()));
   }
 
-  /** By their names, in order. */
+  /** The texts of the files by their names, in order. */
   static Map<String, String> textsOf(List<SourceFile> files) {
     Map<String, String> texts = new LinkedHashMap<>();
     files.forEach(each -> texts.put(each.name(), each.text()));

@@ -63,7 +63,7 @@ final class Environments {
           "(?<![a-z0-9])(?<word>%s)(?<suffix>[-_]?\\d+|-(?:eu|us|uk|ap|east|west)\\b[a-z0-9-]*)?(?![a-z])"
               .formatted(WORDS));
 
-  /** As the user wrote it. */
+  /** The environment as the user wrote it. */
   private final Optional<String> given;
 
   private Optional<String> wanted;
@@ -216,7 +216,8 @@ final class Environments {
   }
 
   /**
-   * In its usual spelling, with any number or region: {@code production-eu} for {@code prod-eu}.
+   * The last environment that a text names, in its usual spelling, with any number or region:
+   * {@code production-eu} for {@code prod-eu}.
    */
   private static String lastNameIn(String text) {
     String found = DEFAULT;

@@ -62,7 +62,7 @@ record GitOpsTargets(List<YamlValue> objects, List<String> paths, Unread unread)
     }
   }
 
-  /** Without credentials; empty if it is unknown. */
+  /** The URL of a source's repository, without credentials; empty if it is unknown. */
   private String repositoryUrl(YamlValue source) {
     String reference = source.textAt("sourceRef", "name") + source.textAt("chartRef", "name");
     return objects.stream()

@@ -363,7 +363,10 @@ public final class Inputs {
     }
   }
 
-  /** By the environment in their namespace, if that has an application; the preferred one first. */
+  /**
+   * Groups the objects by the environment in their namespace, if that has an application; the
+   * preferred one first.
+   */
   private Map<String, List<YamlValue>> objectsByEnvironment() {
     Map<String, List<YamlValue>> groups = new TreeMap<>(environments.order());
     for (YamlValue object : objects.keySet()) {

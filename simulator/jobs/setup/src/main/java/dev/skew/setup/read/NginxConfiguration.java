@@ -54,7 +54,7 @@ final class NginxConfiguration {
 
   private record Pass(Directive directive, Setting file, Map<String, List<String>> variables) {}
 
-  /** By the path from which nginx reads it. */
+  /** Each file, by the path from which nginx reads it. */
   private final Map<String, Setting> files = new TreeMap<>();
 
   private final List<Pass> passes = new ArrayList<>();

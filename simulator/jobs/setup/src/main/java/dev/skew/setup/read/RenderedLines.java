@@ -155,7 +155,7 @@ final class RenderedLines {
     return isUnique ? Optional.of(found.get(0)) : Optional.empty();
   }
 
-  /** The same for {@code KEY: "value"} and {@code - KEY=value}. */
+  /** Normalizes a line, so that {@code KEY: "value"} and {@code - KEY=value} are equal. */
   private static String plain(String line) {
     return line.replaceAll("[\\s\"']", "").replaceFirst("^-", "").replace('=', ':');
   }

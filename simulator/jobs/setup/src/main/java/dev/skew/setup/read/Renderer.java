@@ -9,7 +9,7 @@ public interface Renderer {
   /**
    * Renders the chart of a {@code Chart.yaml}.
    *
-   * @param charts by name, for the dependencies that it lacks
+   * @param charts the charts, by name, for the dependencies that it lacks
    */
   String chart(SourceFile chart, List<SourceFile> values, Map<String, SourceFile> charts);
 

@@ -51,7 +51,7 @@ record Rivals(
     return Stream.concat(directories.map(Rivals::spelled), files).distinct().toList();
   }
 
-  /** The same if a Compose project gives the workloads. */
+  /** The paths of the files that rival a Compose project which gives the workloads. */
   List<String> ofCompose(List<SourceFile> project) {
     return choice.compose().stream()
         .flatMap(best -> composeFilesLike(best, project))

@@ -48,7 +48,6 @@ final class LocalFiles {
     directories.add(directory);
   }
 
-  /** The directories to search. */
   List<Path> directories() {
     return List.copyOf(directories);
   }
@@ -70,7 +69,7 @@ final class LocalFiles {
     }
   }
 
-  /** The same for a file that the user has named, which must be readable, and is kept. */
+  /** Reads and keeps a file that the user has named, which must be readable. */
   Optional<SourceFile> readNamed(Path file) {
     SourceFile known = kept.get(key(file));
     try {

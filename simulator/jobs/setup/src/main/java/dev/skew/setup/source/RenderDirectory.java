@@ -85,7 +85,7 @@ final class RenderDirectory implements AutoCloseable {
     }
   }
 
-  /** Without the warnings before it, and the advice in later paragraphs. */
+  /** The first error, without the warnings before it, and the advice in later paragraphs. */
   private String firstError() throws IOException {
     String text = read(err);
     String error = text.substring(Math.max(0, text.indexOf("Error: "))).split("\n\n", 2)[0];

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 /**
  * The manifests of a local Helm chart.
  *
- * @param directory of the chart, up to and including the last separator
+ * @param directory the directory of the chart, up to and including the last separator
  */
 public record RenderedChart(String directory, SourceFile manifests) {
 
@@ -59,7 +59,7 @@ public record RenderedChart(String directory, SourceFile manifests) {
     }
   }
 
-  /** The same for the files of a repository, without its tests and examples. */
+  /** Renders the charts among the files of a repository, without its tests and examples. */
   public static List<RenderedChart> in(List<RepositoryFile> files, Rendering rendering) {
     return among(
         files.stream().filter(each -> !each.isAuxiliary()).map(RepositoryFile::name).toList(),

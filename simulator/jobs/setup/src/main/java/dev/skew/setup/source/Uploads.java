@@ -99,7 +99,7 @@ public final class Uploads implements Source {
     return new BadInputException(file.name() + ": " + problem);
   }
 
-  /** Empty if the path is absolute, or names nothing below the root. */
+  /** Returns empty if the path is absolute, or names nothing below the root. */
   private static Optional<String> resolve(String directory, String path) {
     return Optional.of(FileNames.resolve(directory, path))
         .filter(

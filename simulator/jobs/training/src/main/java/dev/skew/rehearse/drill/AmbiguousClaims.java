@@ -38,7 +38,7 @@ final class AmbiguousClaims {
             type -> type.verb().nodes() == Verb.Nodes.NONE && type.classes().indexOf(claimed) == 0);
   }
 
-  /** Empty if the claim is clear. */
+  /** Returns empty if the claim is clear. */
   static Optional<String> question(Claim claim, Scenario scenario, boolean isByPerson) {
     ModelFeature asking = isByPerson ? ModelFeature.REPAIR_SCORING : ModelFeature.UNIFORM_CLAIMS;
     FaultClass claimed = claim.faultClass();

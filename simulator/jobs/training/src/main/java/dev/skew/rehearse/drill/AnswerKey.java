@@ -84,7 +84,10 @@ record AnswerKey(
         HiddenFault.COURSE_LOOKBACK_NANOS);
   }
 
-  /** Also accepts the group of a faulty node, and the other classes that fit the evidence. */
+  /**
+   * A key that also accepts the group of a faulty node, and the other classes that fit the
+   * evidence.
+   */
   AnswerKey withCloseClaims(DrillIncident incident) {
     return new AnswerKey(
         Stream.concat(causes.stream(), lookUp(SAME_CAUSE, causes.subList(0, 1))).toList(),

@@ -7,8 +7,8 @@ import java.util.function.LongPredicate;
  * The reason for one lost write, as far as it is known when the write is lost. The responders'
  * clock is known only at the end, so whether they were late is decided then.
  *
- * @param unrepairedNanos for a loss that a repair would have stopped, when its cause was last
- *     present
+ * @param unrepairedNanos when the cause was last present, for a loss that a repair would have
+ *     stopped
  */
 record Blame(LossReason reason, OptionalLong unrepairedNanos) {
 

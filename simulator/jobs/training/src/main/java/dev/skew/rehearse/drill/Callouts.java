@@ -19,7 +19,7 @@ public final class Callouts {
 
   private final LongFunction<List<Callout>> pagesSince;
 
-  /** For a run without monitoring, in which nothing pages. */
+  /** Creates the callouts for a run without monitoring, in which nothing pages. */
   Callouts() {
     this.pagesSince = since -> List.of();
   }

@@ -19,7 +19,7 @@ record ClaimJudge(List<HiddenFault> faults, Predicate<Claim> isSymptom) {
         : first(fault -> fault.isDetectedBy(claim, faults)).isPresent() || isSymptom.test(claim);
   }
 
-  /** Empty for a complete diagnosis. */
+  /** Returns an empty string for a complete diagnosis. */
   String explain(Claim claim) {
     FaultClass claimed = claim.faultClass();
     if (claimed == null) {

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * The part of a debrief that earns no medal: status updates and refused claims.
  *
  * @param affectedNanos when the requests of users began to fail; empty if never, or in model 1
- * @param feedback for the status updates that have any; never iterated
+ * @param feedback the feedback for the status updates that have any; never iterated
  * @param stakeholderNotes a sentence on each scripted request for an update and each wrong lead
  * @param gaveFalseAllClear whether an update has denied an incident that was going on
  */
@@ -32,7 +32,7 @@ public record Communication(
     stakeholderNotes = List.copyOf(stakeholderNotes);
   }
 
-  /** Without feedback, as responders may see it during the drill. */
+  /** Creates a record without feedback, as responders may see it during the drill. */
   public Communication(OptionalLong affectedNanos, List<Remark> remarks) {
     this(affectedNanos, remarks, Map.of(), List.of(), false);
   }

@@ -121,7 +121,6 @@ final class DrillIncidents {
     return List.copyOf(incidents.values());
   }
 
-  /** Whether a fault of a class has applied to a node. */
   boolean anyAffects(FaultClass faultClass, String node) {
     return incidents.values().stream()
         .anyMatch(each -> each.faultClass().equals(faultClass) && each.affects(node));

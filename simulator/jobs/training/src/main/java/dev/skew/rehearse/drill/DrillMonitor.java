@@ -38,7 +38,6 @@ public final class DrillMonitor implements RunListener {
   private LongSupplier clock = () -> 0;
   private long openUntilNanos;
 
-  /** Creates a monitor for a new drill. */
   public DrillMonitor(RunRequest request) {
     this(request, DrillLog.EMPTY);
   }
@@ -63,7 +62,7 @@ public final class DrillMonitor implements RunListener {
     authors.put(command, who);
   }
 
-  /** By index, who typed each command in a {@link DrillSession}. */
+  /** Who typed each command in a {@link DrillSession}, by its index. */
   public Map<Integer, String> authors() {
     return new TreeMap<>(authors);
   }

@@ -38,8 +38,8 @@ public record DrillOutcome(
    * The result of the alerts, which does not affect the medal.
    *
    * @param alert the name of the first that paged; empty if none did in time
-   * @param seconds from the start of the first fault to that page or the call from support;
-   *     infinite if there was neither
+   * @param seconds the time from the start of the first fault to that page or the call from
+   *     support; infinite if there was neither
    */
   public record Paging(String alert, double seconds) {
 

@@ -58,7 +58,7 @@ public final class DrillSession implements AutoCloseable {
     this(base, alerting, RunbookPack.standard(), listener);
   }
 
-  /** The same with other runbooks than the built-in ones. */
+  /** Creates a drill at virtual time 0, with the given runbooks. */
   public DrillSession(
       RunRequest base, AlertingConfig alerting, List<Runbook> runbooks, RunListener listener) {
     this.request = Drills.request(base);
@@ -164,7 +164,6 @@ public final class DrillSession implements AutoCloseable {
     this.isInteractive = isInteractive;
   }
 
-  /** The shell of a participant. */
   public Shell shellOf(String who) {
     Shell shell = bastion.shellOf(who);
     if (participants.add(who)) {

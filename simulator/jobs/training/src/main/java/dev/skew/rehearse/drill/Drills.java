@@ -26,7 +26,6 @@ public final class Drills {
         OptionalLong.of(base.untilNanos().orElse(timeLimit(base.scenario()).toNanos())));
   }
 
-  /** The maximum duration of a drill of a scenario. */
   public static Duration timeLimit(Scenario scenario) {
     return scenario.duration().plus(ScoringPolicy.of(scenario).overtime());
   }

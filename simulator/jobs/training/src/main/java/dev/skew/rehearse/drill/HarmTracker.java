@@ -325,7 +325,10 @@ final class HarmTracker {
         isChance && seconds <= ALLOWED_OUTAGE_SECONDS ? 0 : Math.round(requests), seconds);
   }
 
-  /** Of the difference between two success ratios, if requests keep failing as often as before. */
+  /**
+   * The standard error of the difference between two success ratios, if requests keep failing as
+   * often as before.
+   */
   private static double standardError(ResponseLog.Count before, ResponseLog.Count after) {
     double first = (double) Math.max(1, before.total());
     double second = (double) Math.max(1, after.total());

@@ -59,7 +59,10 @@ public record HiddenFault(
   /** How long a cleared fault remains detectable, which is the lookback of queries. */
   static final long LOOKBACK_NANOS = 2 * 60 * SimTime.SECOND;
 
-  /** The same in a course drill, which leaves time for a diagnosis after the repair. */
+  /**
+   * How long a cleared fault remains detectable in a course drill, which leaves time for a
+   * diagnosis after the repair.
+   */
   static final long COURSE_LOOKBACK_NANOS = 10 * SimTime.MINUTE;
 
   public HiddenFault {

@@ -37,14 +37,14 @@ public final class Hints {
   /**
    * A hint that was given.
    *
-   * @param level from 1; 0 if no hint was available
+   * @param level the level, counted from 1; 0 if no hint was available
    */
   public record Hint(HintRequest request, int level, String text) {}
 
   /**
    * Computes all hints of a drill so far.
    *
-   * @param faults as returned by {@link DrillMonitor}
+   * @param faults the faults, as returned by {@link DrillMonitor}
    */
   Hints(List<HiddenFault> faults, DrillLog log, Model model) {
     this.reachesRepair = ModelFeature.REPAIR_SCORING.isIn(model);

@@ -10,7 +10,10 @@ import java.util.Optional;
 /** A data store whose lost writes a ledger decides. */
 record JudgedStore(String role, List<NodeId> servers, WriteLedger ledger, RecoveryCheck check) {
 
-  /** Empty for a store in which every running replica counts, so that its ledger knows enough. */
+  /**
+   * Returns empty for a store in which every running replica counts, so that its ledger knows
+   * enough.
+   */
   Optional<DataRecovery> recovery() {
     return check instanceof DataRecovery recovery ? Optional.of(recovery) : Optional.empty();
   }

@@ -58,7 +58,10 @@ final class LossTracker {
     return stores.stream().mapToInt(store -> store.losing().lastSecond(to)).max().orElse(-1);
   }
 
-  /** The same without the losses that go on after a complete repair. */
+  /**
+   * The last second with losses up to the given one, ignoring losses that go on after a complete
+   * repair.
+   */
   int lastUnrepairedSecond(int to) {
     return stores.stream().mapToInt(store -> store.unrepaired().lastSecond(to)).max().orElse(-1);
   }

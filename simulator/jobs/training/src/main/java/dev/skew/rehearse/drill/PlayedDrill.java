@@ -59,7 +59,7 @@ public record PlayedDrill(
     return of(base, script, alerting, RunbookPack.standard(), listener);
   }
 
-  /** The same with other runbooks than the built-in ones. */
+  /** Runs a scripted drill with the given runbooks. */
   public static PlayedDrill of(
       RunRequest base,
       DrillScript script,

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The last hint for a fault: how its class is repaired. */
 final class RepairHints {
-  /** For the class of a plugin. */
+  /** The hint for the class of a plugin. */
   private static final String UNKNOWN = "follow the runbook of the alert; runbook lists them";
 
   private RepairHints() {}

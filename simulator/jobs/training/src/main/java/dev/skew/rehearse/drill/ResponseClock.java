@@ -4,7 +4,7 @@ package dev.skew.rehearse.drill;
  * The responders' clock for one fault.
  *
  * @param startNanos when it starts: with the fault, or in a course drill with the callout
- * @param relievedNanos from when it runs at half speed, because users are served again
+ * @param relievedNanos the time from which it runs at half speed, because users are served again
  */
 record ResponseClock(long startNanos, long relievedNanos, Start start) {
 
@@ -53,7 +53,7 @@ record ResponseClock(long startNanos, long relievedNanos, Start start) {
     return nanos > relievedNanos ? elapsedSeconds(nanos) - elapsedSeconds(relievedNanos) : 0;
   }
 
-  /** Such as "2m after the page". */
+  /** Describes a time in words such as "2m after the page". */
   String describe(long nanos) {
     if (nanos < startNanos) {
       return "before " + start.before;

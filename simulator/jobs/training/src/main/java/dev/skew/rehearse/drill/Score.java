@@ -8,12 +8,12 @@ import java.util.Optional;
 /**
  * The result of a drill: medals for each fault, and the worst medal overall.
  *
- * @param faults in start order; empty in a fault-free run
+ * @param faults the faults, in start order; empty in a fault-free run
  * @param noFaultDiagnosis the grade for the diagnosis of a fault-free run; empty if a fault
  *     occurred
- * @param dataLoss for the whole run; empty if unknown, as in a stopped run
- * @param claims in time order
- * @param hints in time order
+ * @param dataLoss the grade for data loss for the whole run; empty if unknown, as in a stopped run
+ * @param claims the claims, in time order
+ * @param hints the hints, in time order
  * @param isAssisted whether there was a hint, or another person helped in a solo attempt
  * @param outcome empty for drills of model 1
  */

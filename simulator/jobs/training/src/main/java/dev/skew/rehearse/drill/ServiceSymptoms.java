@@ -24,7 +24,7 @@ final class ServiceSymptoms {
 
   private final Cluster cluster;
 
-  /** By process. */
+  /** The previous counts of each process. */
   private IdentityHashMap<NodeHandle, Counts> previous = new IdentityHashMap<>(); // never iterated
 
   record Symptom(FaultClass faultClass, String service) {}

@@ -99,7 +99,7 @@ public final class Stakeholders {
     return message.kind() == Stakeholder.Kind.WRONG_LEAD ? time + " (a wrong lead)" : time;
   }
 
-  /** For the debrief of a drill that has ended: a sentence on each request and each wrong lead. */
+  /** A sentence on each request and each wrong lead, for the debrief of a drill that has ended. */
   List<String> notes() {
     return script.stream().filter(this::isSent).flatMap(each -> noteOn(each).stream()).toList();
   }

@@ -53,7 +53,7 @@ final class StoreActions {
     return servers.stream().anyMatch(server -> explainChange(server, atNanos));
   }
 
-  /** The same for a change of one server. */
+  /** Whether a change of one server at this time is attributed to an action. */
   boolean explainChange(NodeId server, long atNanos) {
     Long lastNanos = actionNanos.get(server);
     return lastNanos != null && atNanos - lastNanos <= EFFECT_NANOS;

@@ -37,7 +37,7 @@ public record Submission(Scenario scenario, String who, long atNanos, boolean is
   }
 
   /**
-   * The same for any client.
+   * Reads a diagnosis from any client, and refuses an ambiguous one with a question.
    *
    * @param isByPerson false for a script or a program; only model 5 tells the two apart
    */

@@ -14,7 +14,7 @@ import java.util.function.LongUnaryOperator;
  *
  * @param trainerCommands the trainer's commands in that run
  * @param untilNanos the time limit of the simulation
- * @param faults in the order of the drill's faults
+ * @param faults the faults, in the order of the drill's faults
  */
 record UnattendedRun(
     List<TimedCommand> trainerCommands, long untilNanos, List<FaultOutcome> faults) {
@@ -25,9 +25,10 @@ record UnattendedRun(
   /**
    * @param line the command of the fault
    * @param startNanos when it began
-   * @param repairedNanos from when nothing was left to repair, or {@link RecoveryTracker#NEVER}
-   * @param mitigatedNanos from when users were served without a relapse; 0 if that was not
-   *     simulated
+   * @param repairedNanos the time from which nothing was left to repair, or {@link
+   *     RecoveryTracker#NEVER}
+   * @param mitigatedNanos the time from which users were served without a relapse; 0 if that was
+   *     not simulated
    * @param isSelfHealing whether it needs no repair, even if other faults do
    */
   record FaultOutcome(

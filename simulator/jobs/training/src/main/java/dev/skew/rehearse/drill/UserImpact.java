@@ -26,7 +26,7 @@ public record UserImpact(Level level, long failed, long total, int seconds) {
     MAJOR
   }
 
-  /** Empty if there are too few requests to tell. */
+  /** Returns empty if there are too few requests to tell. */
   static Optional<UserImpact> of(List<ResponseLog.Count> counts, int seconds) {
     Optional<ResponseLog.Count> worst =
         counts.stream()

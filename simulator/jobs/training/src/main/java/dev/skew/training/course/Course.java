@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Lessons and recovery drills, in the order in which a trainee takes them.
  *
  * @param name identifies it in the progress of trainees; empty for the built-in course
- * @param drills at least one, easiest level first
+ * @param drills the drills, at least one, easiest level first
  * @param skills may be empty
  */
 public record Course(
@@ -53,7 +53,6 @@ public record Course(
     this(name, title, drills, List.of());
   }
 
-  /** The built-in course. */
   public static Course standard() {
     return of(Model.DEFAULT);
   }

@@ -16,7 +16,8 @@ import java.util.Optional;
  * The team's files with which a drill is played. An empty one leaves the built-in default.
  *
  * @param routing an Alertmanager configuration without credentials
- * @param runbooks in YAML or Markdown, named by their paths below the directory of runbooks
+ * @param runbooks the runbooks, in YAML or Markdown, named by their paths below the directory of
+ *     runbooks
  * @param dashboards Grafana's JSON, named without the extension
  */
 public record DrillFiles(

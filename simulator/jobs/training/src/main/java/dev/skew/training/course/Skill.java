@@ -20,7 +20,6 @@ public record Skill(
    */
   public record Variant(String drill, String cause) {
 
-    /** All variants of a drill. */
     static List<Variant> of(CourseDrill drill) {
       List<String> causes = PlannedEntry.causes(drill.scenario().timeline());
       return (causes.isEmpty() ? List.of("") : causes)

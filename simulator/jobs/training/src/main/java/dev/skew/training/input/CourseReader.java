@@ -389,7 +389,7 @@ public final class CourseReader {
         .toList();
   }
 
-  /** Empty for the default. */
+  /** Returns an empty string for the default. */
   private String routing(List<Path> rules, List<Path> files) {
     Optional<Routing> read =
         layout.routingOf(rules, files.stream().findFirst()).map(RuleFiles::routing);

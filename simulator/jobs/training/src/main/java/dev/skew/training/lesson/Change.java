@@ -39,7 +39,7 @@ public record Change(long atNanos, FaultCommand command, List<String> targets) {
             : List.of(place));
   }
 
-  /** As a {@code chaos} command. */
+  /** The change as a {@code chaos} command. */
   public String line() {
     return FaultGrammar.render(command);
   }
@@ -48,7 +48,7 @@ public record Change(long atNanos, FaultCommand command, List<String> targets) {
     return FaultGrammar.inWords(command, targets);
   }
 
-  /** False for a read, and for what only records a tool's effect on metrics. */
+  /** Returns false for a read, and for what only records a tool's effect on metrics. */
   public boolean altersSystem() {
     return !fault().isTelemetryOnly();
   }
@@ -95,7 +95,7 @@ public record Change(long atNanos, FaultCommand command, List<String> targets) {
     return hasScopeOf(other) && (fault().equals(other.fault()) || isInFamilyOf(other));
   }
 
-  /** The same, but amounts and times may differ. */
+  /** Whether it does the same as another change, although amounts and times may differ. */
   boolean resembles(Change other) {
     return hasEffectOf(other)
         || (hasScopeOf(other)

@@ -24,7 +24,7 @@ record LessonFields(YamlValue map, Map<String, YamlValue> entries) {
     return get(key).map(YamlValue::items).orElse(List.of());
   }
 
-  /** Empty if the key is absent. */
+  /** Returns an empty string if the key is absent. */
   String text(String key) {
     String text = get(key).map(YamlValue::text).orElse("").strip();
     if (text.length() > MAX_TEXT_LENGTH) {

@@ -5,7 +5,7 @@ import dev.skew.kernel.text.Keyword;
 /**
  * What a learner tells the tutor.
  *
- * @param step for {@link Action#BACK}, the step to return to; otherwise the current step
+ * @param step the step to return to for {@link Action#BACK}; otherwise the current step
  * @param answer empty unless it is an answer
  */
 public record LessonMove(Action action, int step, String answer) {

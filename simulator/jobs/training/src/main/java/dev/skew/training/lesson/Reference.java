@@ -7,7 +7,7 @@ import java.util.Optional;
 @FunctionalInterface
 public interface Reference {
 
-  /** For a play that types those commands itself, and so needs no comparison. */
+  /** The reference for a play that types those commands itself, and so needs no comparison. */
   Reference NONE = step -> Optional.empty();
 
   /**
@@ -20,7 +20,7 @@ public interface Reference {
   /**
    * May simulate the lesson, so ask only once the learner has done something.
    *
-   * @param step from 1
+   * @param step the step, counted from 1
    */
   Optional<List<Expected>> of(int step);
 }

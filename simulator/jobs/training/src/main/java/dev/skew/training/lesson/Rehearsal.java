@@ -29,7 +29,7 @@ public final class Rehearsal {
   /**
    * The reference of a lesson, which holds nothing of the run.
    *
-   * @param scenario as {@link Lesson#extend} leaves it
+   * @param scenario the scenario, as {@link Lesson#extend} leaves it
    */
   public static Reference play(
       Lesson lesson, Scenario scenario, AlertingConfig alerting, List<Runbook> runbooks) {

@@ -80,7 +80,7 @@ record StepActions(Goal goal, LessonState state, LessonRun run, Reference refere
     return made.stream().filter(isMatch).mapToLong(Change::atNanos).findFirst();
   }
 
-  /** Empty if any time is. */
+  /** Returns empty if any time is. */
   private static OptionalLong latest(Stream<OptionalLong> times) {
     List<OptionalLong> all = times.toList();
     return all.contains(OptionalLong.empty())

@@ -24,7 +24,6 @@ public interface Session {
   /** Whether the user has exited the shell. */
   boolean hasExited();
 
-  /** Whether the run has ended. */
   boolean hasEnded();
 
   /**

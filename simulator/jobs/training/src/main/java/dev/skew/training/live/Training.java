@@ -70,7 +70,6 @@ public interface Training {
 
   Drill start(AttemptRequest request);
 
-  /** Starts a lesson of the syllabus. */
   OpenLesson startLesson(String trainee, String lesson);
 
   /**

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * A team's self-assessment.
  *
- * @param points from 0 to 5; items may be omitted
+ * @param points the points, from 0 to 5; items may be omitted
  */
 public record Answers(Map<Item, Integer> points) {
 

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 record EvidenceRule(
     String description, String action, Function<List<PastRun>, List<Boolean>> cases) {
 
-  /** For items that runs cannot demonstrate. */
+  /** The rule for items that runs cannot demonstrate. */
   static final EvidenceRule NONE = new EvidenceRule("", "", runs -> List.of());
 
   /** Counts faults of these classes that were diagnosed in drills with at least the given medal. */
@@ -70,7 +70,7 @@ record EvidenceRule(
         description, action, runs -> runs.stream().filter(isCase).map(isSuccess::test).toList());
   }
 
-  /** For each repeated drill, whether it matched or beat the previous medal. */
+  /** Whether each repeated drill matched or beat the previous medal. */
   static List<Boolean> noWorseThanBefore(List<PastRun> runs) {
     List<PastRun> drills = runs.stream().filter(run -> run.medal() != null).toList();
     List<Boolean> cases = new ArrayList<>();

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The score of one item.
  *
- * @param points from 0 to 5
+ * @param points the points, from 0 to 5
  * @param evidence the basis for the points
  * @param next how to earn another point; empty at the maximum
  */

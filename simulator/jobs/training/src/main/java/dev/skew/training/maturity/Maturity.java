@@ -51,7 +51,7 @@ public record Maturity(List<ItemScore> findings) {
   /**
    * Assesses a team.
    *
-   * @param runs in any order; those of the last 30 days count
+   * @param runs the runs, in any order; those of the last 30 days count
    */
   public static Maturity of(List<PastRun> runs, Answers answers, Instant now) {
     List<PastRun> latestFirst =

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param course the name of a team's course; empty for the built-in one
  * @param cause the cause that the seed selected; empty if it is unknown or there is only one
  * @param medal gold, silver, bronze or fail
- * @param timeToMitigate in seconds; null if the impact on users never ended
- * @param timeToResolve in seconds; null if the incident was not resolved
+ * @param timeToMitigate the time to mitigate, in seconds; null if the impact on users never ended
+ * @param timeToResolve the time to resolve, in seconds; null if the incident was not resolved
  * @param isAbandoned whether it was given up or deleted before its end
  * @param isTeam whether the trainee took part in a hosted drill
  * @param isPractice whether it only records that an incident was started with a chosen seed

@@ -68,7 +68,7 @@ public record Briefing(
     return outsideCourse(scenario, "Practice drill", PRACTICE);
   }
 
-  /** The same for a team, whose trainer controls the clock. */
+  /** The briefing of a drill for a team, whose trainer controls the clock. */
   public static Briefing ofHosted(Scenario scenario) {
     return outsideCourse(scenario, "Game day", HOSTED);
   }

@@ -121,7 +121,7 @@ public record Notice(long atNanos, Kind kind, String text) {
     json.putSeconds("at", atNanos).putLowerCase("kind", kind).put("text", text);
   }
 
-  /** As shown in a terminal. */
+  /** The notice as shown in a terminal. */
   public String line() {
     return "[%s] %s %s".formatted(DisplayText.shortClock(atNanos), kind, text);
   }

@@ -28,7 +28,7 @@ public final class NoticeWatch implements RunListener {
     this.routing = alerting.routingFor(scenario);
   }
 
-  /** Also reports a call from support in this drill. */
+  /** Follows a drill, so that its call from support is also reported. */
   public void follow(DrillSession session) {
     callout = session::callout;
   }

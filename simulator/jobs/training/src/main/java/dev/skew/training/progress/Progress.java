@@ -185,7 +185,6 @@ public record Progress(
     return latest;
   }
 
-  /** The causes of all attempts. */
   public Set<String> causesSeen() {
     return results.stream().flatMap(each -> each.causes().stream()).collect(Collectors.toSet());
   }

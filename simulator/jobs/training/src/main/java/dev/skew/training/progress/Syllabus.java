@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * What trainees may know about a course.
  *
  * @param name empty for the built-in course
- * @param drills at least one, in the order of the course
+ * @param drills the drills, at least one, in the order of the course
  */
 public record Syllabus(String name, String title, List<Briefing> drills, List<Outline> lessons) {
 

@@ -47,7 +47,7 @@ final class Assessor {
   /**
    * The variant to practice for a skill.
    *
-   * @param newFrom from when it counts as new
+   * @param newFrom the time from which it counts as new
    */
   private record Choice(Standing standing, Variant variant, Instant newFrom) {}
 

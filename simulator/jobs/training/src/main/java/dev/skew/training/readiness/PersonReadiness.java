@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The row of one person.
  *
- * @param skills in the order of the course
+ * @param skills the skills, in the order of the course
  * @param next what to practice, the most useful first; never empty
  * @param attempts the latest first
  */

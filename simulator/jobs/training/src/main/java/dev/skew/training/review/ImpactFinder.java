@@ -27,7 +27,7 @@ record ImpactFinder(
 
   private record Sample(int second, UserImpact impact) {}
 
-  /** Empty if the monitor never knew the impact. */
+  /** Returns empty if the monitor never knew the impact. */
   Optional<List<ImpactPeriod>> periods() {
     List<Sample> known =
         IntStream.rangeClosed(1, Math.toIntExact(endNanos / SimTime.SECOND))

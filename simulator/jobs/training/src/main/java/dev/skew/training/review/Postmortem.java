@@ -18,10 +18,10 @@ import java.util.stream.Stream;
 /**
  * The blameless view of a review: what happened and what to discuss, without grades.
  *
- * @param responders in alphabetical order
+ * @param responders the responders, in alphabetical order
  * @param summary sentences about the impact, the first page and the resolution
- * @param timeline in time order
- * @param marks in the order of their ends
+ * @param timeline the timeline, in time order
+ * @param marks the marks, in the order of their ends
  */
 public record Postmortem(
     Review review,

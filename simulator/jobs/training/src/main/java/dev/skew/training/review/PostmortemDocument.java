@@ -82,7 +82,7 @@ public final class PostmortemDocument {
     return all;
   }
 
-  /** With hours, because {@code 1:30} could be a time of day. */
+  /** Formats a duration with hours, because {@code 1:30} could be a time of day. */
   private static String elapsed(long nanos) {
     Duration time = Duration.ofNanos(nanos);
     return String.format(

@@ -39,7 +39,7 @@ import java.util.TreeSet;
  * The debrief of a drill.
  *
  * @param request includes all commands, so running it reproduces the drill
- * @param timeline in time order
+ * @param timeline the timeline, in time order
  * @param signals the earliest signal of each fault, in the score's order
  * @param impacts the impact of each action, in time order
  * @param path the trainees' shell lines
@@ -128,8 +128,8 @@ public record Review(
   /**
    * An entry of the timeline.
    *
-   * @param source with {@code text}, the stable value in JSON
-   * @param shownAs with {@code words}, what reports show
+   * @param source the source that, with {@code text}, is the stable value in JSON
+   * @param shownAs the source that reports show, with {@code words}
    */
   public record Event(long atNanos, Source source, String text, Source shownAs, String words) {
 

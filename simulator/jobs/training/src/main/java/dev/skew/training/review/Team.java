@@ -6,7 +6,7 @@ import java.util.Map;
 /**
  * The people of a drill.
  *
- * @param authors by the index of each command of the run, who entered it, if that is known
+ * @param authors who entered each command of the run, by its index, if that is known
  */
 public record Team(Room room, Map<Integer, String> authors) {
 
@@ -19,7 +19,7 @@ public record Team(Room room, Map<Integer, String> authors) {
     return !authorOf(command).isEmpty() && !authorOf(command).equals(Room.UNNAMED_GUEST);
   }
 
-  /** Empty if the author is unknown. */
+  /** Returns an empty string if the author is unknown. */
   String authorOf(int command) {
     return authors.getOrDefault(command, "");
   }

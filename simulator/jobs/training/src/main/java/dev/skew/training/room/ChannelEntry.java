@@ -99,7 +99,7 @@ public record ChannelEntry(String id, long atNanos, Kind kind, String who, Strin
         .put("text", text);
   }
 
-  /** As a terminal shows it after the time. */
+  /** The entry as a terminal shows it after the time. */
   public String words() {
     return switch (kind) {
       case JOINED, ROLE -> who + " " + text;

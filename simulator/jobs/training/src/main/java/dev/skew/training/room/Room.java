@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * The participants of a drill and what they have said. Field names are part of the journal format.
  *
- * @param participants in order of arrival
- * @param messages in the order in which they were stored
+ * @param participants the participants, in order of arrival
+ * @param messages the messages, in the order in which they were stored
  */
 public record Room(List<Participant> participants, List<Message> messages) {
 

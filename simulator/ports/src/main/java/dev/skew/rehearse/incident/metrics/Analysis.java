@@ -60,7 +60,9 @@ public final class Analysis {
     return of(metrics, null);
   }
 
-  /** The same with the call graph and the services of the user's scenario, if there is one. */
+  /**
+   * Analyzes metrics with the call graph and the services of the user's scenario, if there is one.
+   */
   public static Analysis of(RecordedMetrics metrics, @Nullable Scenario own) {
     ServerInventory servers = ServerInventory.of(metrics, false);
     boolean hasServers = !servers.servers().isEmpty();
@@ -156,7 +158,7 @@ public final class Analysis {
     return cluster;
   }
 
-  /** In the order of their starts. */
+  /** The findings, in the order of their starts. */
   public List<Finding> findings() {
     return evidence.findings().stream()
         .map(

@@ -99,7 +99,9 @@ public final class AnalysisSpec {
     return this;
   }
 
-  /** For an exporter in its own process, whose {@code up} and process metrics describe itself. */
+  /**
+   * Declares an exporter in its own process, whose {@code up} and process metrics describe itself.
+   */
   public AnalysisSpec separateExporter(String serverUp, String serverUptime) {
     upMetric = serverUp;
     uptimeMetric = serverUptime;

@@ -36,7 +36,7 @@ public final class Curve {
     return new Curve(samples).map(value -> value);
   }
 
-  /** From finite values in time order. */
+  /** Creates a curve from finite values in time order. */
   public static Curve of(Map<Long, Double> sorted) {
     Samples samples = new Samples(sorted.size());
     sorted.forEach(samples::add);
@@ -98,7 +98,6 @@ public final class Curve {
     return compute(time -> isExcluded.test(time) ? Double.NaN : at(time, 0));
   }
 
-  /** The samples of an episode. */
   public Curve during(Episode when) {
     return between(when.first(), when.last());
   }
@@ -166,7 +165,7 @@ public final class Curve {
     return quantile(values(), rank);
   }
 
-  /** The same of any values. */
+  /** The nearest-rank quantile of some values; NaN if there are none. */
   public static double quantile(DoubleStream values, double rank) {
     double[] sorted = values.sorted().toArray();
     return sorted.length == 0 ? Double.NaN : sorted[(int) (rank * (sorted.length - 1) + 0.5)];

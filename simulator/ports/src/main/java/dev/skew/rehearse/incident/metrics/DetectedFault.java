@@ -23,12 +23,12 @@ public record DetectedFault(
     return of(kind, List.of(server.name()), when, evidence);
   }
 
-  /** With a size that the metrics give exactly. */
+  /** A copy with a size that the metrics give exactly. */
   public DetectedFault withSize(double seconds) {
     return new DetectedFault(kind, nodes, when, seconds, false, alternatives, evidence, flags);
   }
 
-  /** With a size that fitting may change. */
+  /** A copy with a size that fitting may change. */
   public DetectedFault withEstimatedSize(double seconds) {
     return new DetectedFault(kind, nodes, when, seconds, true, alternatives, evidence, flags);
   }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** What a system contributes to the analysis of an incident's metrics. */
 public interface DetectionSupport extends Plugin {
-  /** Empty if the analysis ignores this system's servers. */
+  /** Returns empty if the analysis ignores this system's servers. */
   default Optional<AnalysisSpec> analysisSpec() {
     return Optional.empty();
   }

@@ -5,15 +5,15 @@ package dev.skew.rehearse.incident.metrics;
 public interface Detector {
   /** When a detector runs. The stages go from causes to consequences. */
   enum Stage {
-    /** After crashes, pauses and clock steps, and before disk faults. */
+    /** Runs after crashes, pauses and clock steps, and before disk faults. */
     PARTITIONS,
-    /** After disk faults, for symptoms that any earlier finding may explain. */
+    /** Runs after disk faults, for symptoms that any earlier finding may explain. */
     SYMPTOMS,
-    /** After all findings, for notes on events that none of them explains. */
+    /** Runs after all findings, for notes on events that none of them explains. */
     UNEXPLAINED,
-    /** For notes on faults that the data cannot show. */
+    /** Adds notes on faults that the data cannot show. */
     BLIND_SPOTS,
-    /** For notes on servers that the data lacks. */
+    /** Adds notes on servers that the data lacks. */
     MISSING_SERVERS
   }
 

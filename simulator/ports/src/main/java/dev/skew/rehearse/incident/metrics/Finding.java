@@ -154,7 +154,7 @@ public record Finding(
         .map(time -> Duration.ofMillis(Math.max(100, Duration.between(start, time).toMillis())));
   }
 
-  /** Such as {@code pause or partition of NODE}. */
+  /** A phrase such as {@code pause or partition of NODE}. */
   public String summary() {
     String kinds =
         Stream.concat(Stream.of(kind), alternatives.stream())

@@ -51,7 +51,10 @@ public final class MetricNames {
 
   private MetricNames() {}
 
-  /** Also true for the names that a team gives the metrics of its services. */
+  /**
+   * Whether the analysis reads a metric, which may have a name that a team gives the metrics of its
+   * services.
+   */
   static boolean isRead(String metric) {
     return ALL.contains(metric) || APPLICATIONS.filter(each -> each.reads(metric)).isPresent();
   }

@@ -9,7 +9,7 @@ import java.util.List;
  * @param candidates the services that changed, the most likely origin first
  */
 public record Ranking(List<String> summary, List<Candidate> candidates) {
-  /** For metrics without an application. */
+  /** The ranking for metrics without an application. */
   public static final Ranking NONE = new Ranking(List.of(), List.of());
 
   /**

@@ -18,7 +18,7 @@ public interface RecordedApplication {
     boolean reads(String metric);
 
     /**
-     * Empty if the metrics have no service.
+     * Returns empty if the metrics have no service.
      *
      * @param hasServers whether they have servers of other systems, so that containers alone are no
      *     application

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param source a file name, or a URL without credentials
  * @param fromMillis the start of the period to analyze, since the epoch
  * @param toMillis its end, inclusive
- * @param notes on parts of the files that were left out
+ * @param notes the notes on parts of the files that were left out
  * @param partial the warnings with which a server marked its responses as partial
  */
 public record RecordedMetrics(

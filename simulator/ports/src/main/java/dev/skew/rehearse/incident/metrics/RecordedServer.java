@@ -112,7 +112,6 @@ public final class RecordedServer {
     return timesSyncs() ? target.sum(role.spec().syncMetric + SUM) : busiestDevice(WRITE_TIME);
   }
 
-  /** The total number of disk writes. */
   public Curve diskWrites() {
     return timesSyncs() ? target.sum(role.spec().syncMetric + COUNT) : busiestDevice(WRITES);
   }
@@ -170,7 +169,7 @@ public final class RecordedServer {
     return rates.median() > 0 ? rates.median() : rates.sum() / rates.size();
   }
 
-  /** Empty if the metrics do not have it. */
+  /** Returns an empty string if the metrics do not have it. */
   public String version() {
     return Stream.concat(
             target.values(role.spec().versionMetric, role.spec().versionLabel).stream(),

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * A lasting rise of the errors or the latency of a service. Its times lie midway between samples.
  *
- * @param size of an error ratio, the share of the otherwise successful requests that fail; of any
- *     other quantity, its median during the rise
+ * @param size the share of the otherwise successful requests that fail, for an error ratio; the
+ *     median during the rise for any other quantity
  * @param isStartSeen false if it began before the data, so that the start is that of the data
  * @param end empty if it lasts to the end of the data
  * @param evidence a sentence that describes it

@@ -148,7 +148,7 @@ public final class RecordedTarget {
     return Curve.merge(series(metric).values(), Math::max);
   }
 
-  /** The same for a metric with several names. */
+  /** The largest value at each scrape of a metric with several names. */
   public Curve max(List<String> names) {
     return names.stream().map(this::max).reduce(Curve.EMPTY, Curve::orElse);
   }

@@ -12,7 +12,9 @@ import java.util.Map;
  * {@code /api/v1/export/prometheus} of VictoriaMetrics write them.
  */
 final class SampleLines {
-  /** In 2001. An earlier time has lost a digit, as in the last line of an interrupted dump. */
+  /**
+   * A time in 2001. An earlier time has lost a digit, as in the last line of an interrupted dump.
+   */
   private static final long EARLIEST_MILLIS = 1_000_000_000_000L;
 
   private final String file;

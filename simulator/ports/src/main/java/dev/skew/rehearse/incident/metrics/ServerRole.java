@@ -10,7 +10,7 @@ import java.util.List;
  * @param name the role in a scenario
  */
 record ServerRole(String name, AnalysisSpec spec) {
-  /** In the order of their plugins, in which their detectors run. */
+  /** The roles, in the order of their plugins, in which their detectors run. */
   static final List<ServerRole> SYSTEMS =
       Plugins.of(DetectionSupport.class).stream()
           .flatMap(
@@ -18,7 +18,7 @@ record ServerRole(String name, AnalysisSpec spec) {
                   system.analysisSpec().stream().map(spec -> new ServerRole(system.name(), spec)))
           .toList();
 
-  /** In the order in which a scenario lists them. */
+  /** The roles, in the order in which a scenario lists them. */
   static final List<ServerRole> BY_NAME =
       SYSTEMS.stream().sorted(Comparator.comparing(ServerRole::name)).toList();
 

@@ -116,7 +116,7 @@ record SeriesName(String service, String signal, List<String> words) {
     return WORD.matcher(plain).results().map(MatchResult::group).toList();
   }
 
-  /** Also splits at hyphens, and at dots and slashes between words. */
+  /** Splits words further at hyphens, and at dots and slashes between words. */
   private static List<String> parts(List<String> words) {
     return words.stream()
         .flatMap(
@@ -141,7 +141,6 @@ record SeriesName(String service, String signal, List<String> words) {
     return words.stream().filter(word -> SheetWords.is(word, kinds)).findFirst().orElse("");
   }
 
-  /** The units that its words name. */
   Stream<SheetWords.Unit> units() {
     return words.stream().flatMap(word -> SheetWords.unit(word).stream());
   }

@@ -214,7 +214,7 @@ public final class SeriesSheet {
     }
   }
 
-  /** NaN for a cell without a value. */
+  /** Returns NaN for a cell without a value. */
   private double valueOf(String cell) {
     if (numbers.isPlain(cell)) {
       return NumberInput.parseDouble(cell, /* useFastParser= */ true);

@@ -30,7 +30,7 @@ public final class ServiceNames {
     return name.matches("[a-z].*") ? name : "";
   }
 
-  /** The same for a pod or a machine, whose name can end in a number. */
+  /** The service of a pod or a machine, whose name can end in a number. */
   public static String ofInstance(String text) {
     return of(text).replaceFirst("-\\d+$", "");
   }

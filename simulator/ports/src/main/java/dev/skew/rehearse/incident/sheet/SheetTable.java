@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * A header and its rows. Grafana writes one after the other if series are not joined.
  *
- * @param roles by column
+ * @param roles the roles, by column
  */
 record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows) {
   static final int MAX_TITLE_ROWS = 30;

@@ -69,7 +69,10 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
         && other.filter(each -> ExpressionTraits.isRatioOrQuantile(each.measured())).isPresent();
   }
 
-  /** As in {@code (x > 5) * on (instance) group_left (nodename) node_uname_info}. */
+  /**
+   * Whether an operation only adds labels, as in {@code (x > 5) * on (instance) group_left
+   * (nodename) node_uname_info}.
+   */
   private static boolean isLabelJoin(Binary binary) {
     return binary.operator() == BinaryOperator.MULTIPLY
         && binary.matching().many() == Expr.Matching.Many.LEFT;
@@ -168,7 +171,10 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
         && Double.isFinite(value);
   }
 
-  /** The same if recorded values show the scale, so that a threshold of 0 can be raised too. */
+  /**
+   * Whether the threshold can be varied if recorded values show the scale, so that a threshold of 0
+   * can be raised too.
+   */
   public boolean isVariable() {
     return isTunable()
         || (value == 0

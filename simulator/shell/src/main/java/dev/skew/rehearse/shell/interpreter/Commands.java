@@ -92,7 +92,6 @@ final class Commands {
     return (hosts.premises().nowNanos() - startNanos) / SimTime.SECOND;
   }
 
-  /** Whether a host has a tool. */
   boolean isInstalled(String name, @Nullable NodeId host) {
     Installed installed = tools.get(name);
     return installed != null

@@ -61,7 +61,6 @@ record Context(Job job, ShellState state, Streams streams, int depth, boolean is
     return job.session.files();
   }
 
-  /** Builds a tool call in this context. */
   Call call(String tool, List<String> words) {
     Call.Environment environment =
         new Call.Environment(

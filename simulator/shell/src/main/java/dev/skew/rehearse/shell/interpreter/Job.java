@@ -105,7 +105,7 @@ final class Job {
     spendOn(text.length() * (10 + patternSize / 2));
   }
 
-  /** The same for a shell pattern, which is compared as text if it has no wildcards. */
+  /** Matches a shell pattern, and charges for the match if the pattern has wildcards. */
   boolean matches(Glob glob, String text) {
     if (glob.hasWildcards()) {
       spendOnMatch(text, glob.pattern().length());

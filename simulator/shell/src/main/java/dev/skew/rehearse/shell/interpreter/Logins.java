@@ -118,7 +118,10 @@ final class Logins {
     return Commands.paced(context, context.call("ssh", words), () -> Task.attempt(login, report));
   }
 
-  /** Like the real ssh, joins the words for the remote shell and consumes standard input. */
+  /**
+   * Runs a remote command as the real ssh does: it joins the words for the remote shell and
+   * consumes standard input.
+   */
   private static Task<Integer> remote(Context context, ShellState shell, Arguments arguments) {
     if (arguments.operands().isEmpty()) {
       return enter(context, shell);

@@ -55,7 +55,7 @@ final class Lookups {
     return context.emit(Manual.man(context.job().commands, words));
   }
 
-  /** As {@code type -t} names it; empty if there is no such command. */
+  /** The kind of a command, as {@code type -t} names it; empty if there is no such command. */
   private static String kind(Context context, String name) {
     Builtin builtin = Builtin.all().get(name);
     if (context.state().aliases.containsKey(name)) {

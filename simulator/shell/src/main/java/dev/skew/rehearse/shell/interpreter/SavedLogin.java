@@ -97,7 +97,9 @@ record SavedLogin(SavedSession saved, int depth) {
     return Optional.of(state);
   }
 
-  /** Empty if the source is incomplete, because a here-document followed the closing brace. */
+  /**
+   * Returns empty if the source is incomplete, because a here-document followed the closing brace.
+   */
   private static Optional<Command.Definition> function(String source) {
     try {
       return Optional.of(

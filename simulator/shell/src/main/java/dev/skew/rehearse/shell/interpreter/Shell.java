@@ -168,7 +168,6 @@ public final class Shell {
     return lost;
   }
 
-  /** The prompt text. */
   public String prompt() {
     return session.foreground().map(Foreground::prompt).orElseGet(this::ownPrompt);
   }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /**
  * The value and attributes of a shell variable. A scalar is the element {@code 0}.
  *
- * @param elements in the order of their indexes; none if the variable is unset
+ * @param elements the elements, in the order of their indexes; none if the variable is unset
  * @param attributes letters as {@code declare} has them: a, A, i, r and x
  * @param size the characters of the elements
  */

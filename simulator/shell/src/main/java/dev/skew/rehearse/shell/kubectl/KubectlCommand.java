@@ -15,11 +15,11 @@ import java.util.TreeMap;
  * A kubectl command in a timeline. Unknown options and missing parts are accepted, so that an error
  * message can still suggest an equivalent.
  *
- * @param verb with its subcommand, such as {@code set env}
- * @param kind of the object, as typed; empty if it is missing or the verb implies it
- * @param name of the object; empty if it is missing
+ * @param verb the verb, with its subcommand, such as {@code set env}
+ * @param kind the kind of the object, as typed; empty if it is missing or the verb implies it
+ * @param name the name of the object; empty if it is missing
  * @param arguments the operands after the object
- * @param options by name, with dashes; the value of a flag is empty
+ * @param options the options, by name, with dashes; the value of a flag is empty
  */
 public record KubectlCommand(
     String verb, String kind, String name, List<String> arguments, Map<String, String> options) {
@@ -32,7 +32,7 @@ public record KubectlCommand(
           "-l -f -c --namespace --patch --type --replicas --to-revision --grace-period --from --timeout --limits --requests"
               .split(" "));
 
-  /** Empty if the words call another program. */
+  /** Returns empty if the words call another program. */
   public static Optional<KubectlCommand> parse(List<String> words) {
     Iterator<String> rest = words.iterator();
     if (!rest.hasNext() || !rest.next().equals("kubectl")) {

@@ -81,7 +81,7 @@ public final class AlertView {
     this.offsetMillis = offsetMillis;
   }
 
-  /** In the order of their start. */
+  /** The alerts, in the order of their start. */
   List<Alert> alerts(List<LabelMatcher> matchers, Selection selection) {
     List<AlertEpisode> firing =
         history.get().episodes().stream()

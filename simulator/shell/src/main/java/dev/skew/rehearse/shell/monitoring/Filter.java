@@ -70,7 +70,7 @@ final class Filter {
         .collect(Collectors.joining(separator));
   }
 
-  /** As {@code name="value"}, separated by spaces. */
+  /** Formats labels as {@code name="value"}, separated by spaces. */
   static String format(Map<String, String> labels) {
     return new TreeMap<>(labels)
         .entrySet().stream()

@@ -96,7 +96,7 @@ final class Promtool {
         .collect(Collectors.joining("&"));
   }
 
-  /** Zero for a malformed time, which the API then reports. */
+  /** Returns zero for a malformed time, which the API then reports. */
   private static long seconds(String time) {
     try {
       return time.matches("\\d+(?:\\.\\d*)?")

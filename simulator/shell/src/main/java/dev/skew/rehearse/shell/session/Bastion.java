@@ -171,7 +171,6 @@ public final class Bastion implements AutoCloseable {
     return steps.element().atNanos();
   }
 
-  /** Executes the next step. */
   void runNextStep() {
     Step next = steps.remove();
     run.advanceTo(Math.max(next.atNanos(), run.nowNanos()));

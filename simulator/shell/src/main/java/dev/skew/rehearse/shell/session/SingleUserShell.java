@@ -30,7 +30,7 @@ public final class SingleUserShell implements AutoCloseable {
         request, atNanos, runbooks, AlertingConfig.of(request.scenario().builtInRules()), listener);
   }
 
-  /** The same with other rules and routing. */
+  /** Runs to the given time with the given rules and routing, and opens the shell. */
   public SingleUserShell(
       RunRequest request,
       long atNanos,
@@ -64,7 +64,7 @@ public final class SingleUserShell implements AutoCloseable {
   }
 
   /**
-   * The same for a terminal.
+   * Runs a command line for a terminal, which can interrupt it.
    *
    * @param shouldContinue called with the output so far before each wait; false interrupts the line
    */

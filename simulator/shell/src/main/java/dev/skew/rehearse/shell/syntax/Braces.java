@@ -21,7 +21,6 @@ public final class Braces {
 
   private Braces() {}
 
-  /** Returns the words that a word expands to. */
   public static List<Word> expand(Word word) throws SyntaxException {
     if (word.parts().stream().noneMatch(part -> plain(part).contains("{"))) {
       return List.of(word);
@@ -78,7 +77,7 @@ public final class Braces {
     return List.of();
   }
 
-  /** For each opening brace the index of its closing one; 0 elsewhere. */
+  /** The index of the closing brace for each opening one; 0 elsewhere. */
   private static int[] closings(List<Part> parts) {
     int[] closings = new int[parts.size()];
     Deque<Integer> open = new ArrayDeque<>();

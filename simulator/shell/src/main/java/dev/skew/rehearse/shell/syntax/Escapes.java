@@ -23,12 +23,12 @@ public final class Escapes {
 
   private Escapes() {}
 
-  /** As in {@code $'...'} and in the format of printf. */
+  /** Replaces escapes as in {@code $'...'} and in the format of printf. */
   public static String ansiC(String text) {
     return replace(ANSI_C, text).text();
   }
 
-  /** As in {@code echo -e}. */
+  /** Replaces escapes as in {@code echo -e}. */
   public static Echoed echo(String text) {
     return replace(ECHO, text);
   }

@@ -7,7 +7,7 @@ import com.google.re2j.PatternSyntaxException;
 /**
  * A shell pattern, matched in linear time.
  *
- * @param pattern in which a backslash quotes the next character
+ * @param pattern the pattern, in which a backslash quotes the next character
  */
 public record Glob(String pattern) {
 

@@ -122,7 +122,7 @@ final class Source {
     }
   }
 
-  /** Also skips line ends, and the here-documents that follow them. */
+  /** Skips blanks, line ends, and the here-documents that follow them. */
   void skipLines() throws SyntaxException {
     skipBlanks();
     while (take("\n")) {

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A word before expansion.
  *
- * @param source as it was typed
+ * @param source the source, as it was typed
  */
 public record Word(List<Part> parts, String source) {
 

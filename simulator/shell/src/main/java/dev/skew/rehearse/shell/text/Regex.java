@@ -28,7 +28,7 @@ public final class Regex {
   /**
    * Compiles a pattern that is already in RE2 syntax.
    *
-   * @param flags of {@link Pattern}
+   * @param flags the flags of {@link Pattern}
    */
   public Regex(String re2, int flags, Budget budget) {
     this.budget = budget;

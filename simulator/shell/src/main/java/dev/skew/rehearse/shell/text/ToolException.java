@@ -13,7 +13,7 @@ public final class ToolException extends RuntimeException {
     this.exitCode = exitCode;
   }
 
-  /** For a feature that the real program has. */
+  /** The error for a feature that the real program has. */
   public static ToolException unsupported(String feature) {
     return new ToolException(2, feature + " is not supported in this simulation");
   }

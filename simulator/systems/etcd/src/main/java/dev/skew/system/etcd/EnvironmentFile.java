@@ -44,7 +44,7 @@ final class EnvironmentFile {
     return others + separator + name + "=\"" + value + "\"\n";
   }
 
-  /** Empty unless the entry is an assignment. */
+  /** Returns an empty string unless the entry is an assignment. */
   private static String name(MatchResult entry) {
     return entry.group(2) == null ? "" : entry.group(1).trim();
   }

@@ -21,7 +21,7 @@ record LoggedKey(KeyCopy copy, List<LoggedWrite> writes) {
   /** How many of the latest entries are searched, which bounds the cost of a look. */
   private static final int MAX_ENTRIES = 10_000;
 
-  /** For the committed writes and for the others. */
+  /** The most writes that one search of the log returns. */
   private static final int MAX_WRITES = 2;
 
   static LoggedKey of(EtcdServer server, String key) {

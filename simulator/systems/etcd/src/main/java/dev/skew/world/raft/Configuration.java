@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * The membership of a Raft group.
  *
- * @param voters in {@link NodeId} order
+ * @param voters the voters, in {@link NodeId} order
  * @param learners non-voting members in {@link NodeId} order, disjoint from the voters
  */
 public record Configuration(List<NodeId> voters, List<NodeId> learners) {

@@ -46,7 +46,7 @@ public record Progress(
   public enum Mode {
     /** One message at a time, until the common prefix is found. */
     PROBE("probe"),
-    /** As many as the window allows, without waiting. */
+    /** Sends as many messages as the window allows, without waiting. */
     REPLICATE("replicate"),
     /** None, until the snapshot has arrived. */
     SNAPSHOT("snapshot");

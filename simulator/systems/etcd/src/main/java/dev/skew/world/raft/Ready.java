@@ -52,15 +52,15 @@ public final class Ready {
    * The accumulated effects of several steps.
    *
    * @param leads whether the member is the leader
-   * @param hardState to write, or null if unchanged
-   * @param entries to write, replacing those at their indexes and after
+   * @param hardState the state to write, or null if unchanged
+   * @param entries the entries to write, replacing those at their indexes and after
    * @param mustSync whether to wait for the disk before continuing
-   * @param snapshot to write and restore, or null if none was received
-   * @param messages to send, in order
-   * @param committed to apply, all after the snapshot
-   * @param reads to serve once their indexes are applied
+   * @param snapshot the snapshot to write and restore, or null if none was received
+   * @param messages the messages to send, in order
+   * @param committed the entries to apply, all after the snapshot
+   * @param reads the reads to serve once their indexes are applied
    * @param others due snapshots, dropped proposals and new configurations, in order
-   * @param notices for traces and logs, in order
+   * @param notices the notices for traces and logs, in order
    */
   public record Batch(
       boolean leads,

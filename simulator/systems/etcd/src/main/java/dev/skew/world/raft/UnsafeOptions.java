@@ -17,7 +17,7 @@ package dev.skew.world.raft;
  */
 public record UnsafeOptions(boolean leaseReads, boolean volatileVotes, boolean skipFsync) {
 
-  /** As in etcd: quorum reads, durable votes and fsync before every acknowledgment. */
+  /** The behavior of etcd: quorum reads, durable votes and fsync before every acknowledgment. */
   public static final UnsafeOptions NONE = new UnsafeOptions(false, false, false);
 
   /** Whether any option is on. */

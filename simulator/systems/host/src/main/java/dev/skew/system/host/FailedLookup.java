@@ -24,7 +24,7 @@ import java.util.TreeSet;
  */
 record FailedLookup(Set<String> names, List<NodeId> nodes) {
 
-  /** Empty for other faults. A DNS fault has its subject in {@code --name}. */
+  /** Returns empty for other faults. A DNS fault has its subject in {@code --name}. */
   static Optional<FailedLookup> of(Fault fault, Scenario scenario) {
     return FaultTypes.of(fault).verb().bindings().stream()
         .filter(each -> each.flag().name().equals("name"))

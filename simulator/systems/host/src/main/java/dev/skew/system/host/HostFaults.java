@@ -180,7 +180,7 @@ final class HostFaults {
     return Quantities.frequency(Quantities.size(text.substring(0, slash)) + text.substring(slash));
   }
 
-  /** In the shortest unit of time that gives whole bytes. */
+  /** Formats a rate in the shortest unit of time that gives whole bytes. */
   private static String byteRate(double perSecond) {
     long perHour = Math.round(perSecond * 3600);
     if (perHour % 3600 == 0) {

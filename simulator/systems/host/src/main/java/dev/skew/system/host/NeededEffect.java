@@ -73,7 +73,7 @@ final class NeededEffect {
         .map(scenario -> HostReason.NO_OWN_TIMESTAMPS.with());
   }
 
-  /** Empty in an older model, and if errors in a file may have hidden nodes. */
+  /** Returns empty in an older model, and if errors in a file may have hidden nodes. */
   private static Optional<Names> checkedScenario(FaultScope scope) {
     Optional<Names> scenario =
         scope instanceof Names file

@@ -31,7 +31,7 @@ final class KubernetesRewrites {
 
   private KubernetesRewrites() {}
 
-  /** In the order in which a tuning tries them. */
+  /** The rewrites, in the order in which a tuning tries them. */
   static List<Rewrite> all() {
     return List.of(
         new Rewrite.Replacement(

@@ -19,7 +19,10 @@ final class Configuration {
 
   final Map<ServerVariable, Long> file = new EnumMap<>(ServerVariable.class);
 
-  /** In the order in which they were persisted, which is the order in which they apply. */
+  /**
+   * The persisted variables, in the order in which they were persisted, which is the order in which
+   * they apply.
+   */
   final Map<ServerVariable, Long> persisted = new LinkedHashMap<>();
 
   /** The source of each variable in the running process; an absent one has its default. */

@@ -140,7 +140,7 @@ public final class GtidSet {
     return minus(minus(other));
   }
 
-  /** With one more transaction. */
+  /** A copy with one more transaction. */
   GtidSet with(Gtid gtid) {
     check(!contains(gtid), "%s is already in %s", gtid, this);
     return plus(new Range(gtid.server(), gtid.number(), gtid.number()));
@@ -174,13 +174,13 @@ public final class GtidSet {
     return Arrays.hashCode(ranges);
   }
 
-  /** As MySQL writes it: {@code mysql-0:1-100:102,mysql-1:1}. */
+  /** The set as MySQL writes it: {@code mysql-0:1-100:102,mysql-1:1}. */
   public String text() {
     return text(false);
   }
 
   /**
-   * As {@link #text}, but with {@code 1-1} for a server's first transaction alone. It is traced.
+   * The {@link #text}, but with {@code 1-1} for a server's first transaction alone. It is traced.
    */
   @Override
   public String toString() {

@@ -28,7 +28,7 @@ final class LockRule {
   private final Connections connections;
   private final MetadataRule metadata;
 
-  /** By timer number, in the order of arrival. */
+  /** The waits, by timer number, in the order of arrival. */
   private final Map<Long, Wait> waits = new LinkedHashMap<>();
 
   private long lastWait;

@@ -103,7 +103,7 @@ public final class MysqlNode {
    * Replaces the option file, which is read at the start. At first it has {@code super_read_only}
    * on a replica, and nothing on the primary.
    *
-   * @param options in the units that MySQL displays
+   * @param options the options, in the units that MySQL displays
    */
   public void configure(Map<ServerVariable, Long> options) {
     check(!started, "%s has already read its option file", context.self);
@@ -430,7 +430,6 @@ public final class MysqlNode {
     return state.log.purged();
   }
 
-  /** Its committed rows. */
   public Map<String, String> rows() {
     return state.table.rows();
   }

@@ -27,7 +27,7 @@ public sealed interface ServerOrder extends WireMessage {
   /** {@code KILL}, or {@code KILL QUERY}, which leaves the connection open. */
   record Kill(long thread, boolean isQueryOnly) implements ServerOrder {}
 
-  /** The same for every connection of an account. */
+  /** {@code KILL} or {@code KILL QUERY} for every connection of an account. */
   record KillAll(Account account, boolean isQueryOnly) implements ServerOrder {}
 
   /** Whether a variable is set for the running process, for later ones, or for both. */
@@ -79,7 +79,7 @@ public sealed interface ServerOrder extends WireMessage {
   record ChangeSource(NodeId source) implements ServerOrder {}
 
   /**
-   * The same with any options.
+   * {@code CHANGE REPLICATION SOURCE TO} with any options.
    *
    * @param source null to keep it
    * @param position {@code SOURCE_LOG_FILE} and {@code SOURCE_LOG_POS}; null if they are not given

@@ -86,7 +86,6 @@ final class ServerState {
    */
   record Handover(NodeId candidate, long session, boolean isFinal) {}
 
-  /** Its replication source. */
   Optional<NodeId> source() {
     return Optional.ofNullable(source);
   }
@@ -197,7 +196,6 @@ final class ServerState {
     }
   }
 
-  /** Replaces all data with a clone. */
   void replaceBy(ReplicaMessage.CloneData copy) {
     table.replace(copy.rows());
     executed = copy.executed();

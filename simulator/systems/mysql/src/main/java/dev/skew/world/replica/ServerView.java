@@ -234,7 +234,10 @@ public final class ServerView {
     return state.table.rows().keySet().stream().filter(locks::isLocked).toList();
   }
 
-  /** In the order of arrival. While there is one, any statement on the table would wait. */
+  /**
+   * The waits for a metadata lock, in the order of arrival. While there is one, any statement on
+   * the table would wait.
+   */
   public List<MetadataWait> metadataWaits() {
     return rules.metadata().waits().stream()
         .flatMap(

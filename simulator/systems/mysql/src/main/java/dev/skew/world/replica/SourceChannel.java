@@ -23,7 +23,7 @@ public record SourceChannel(
   static final SourceChannel UNSET =
       new SourceChannel("", false, false, false, false, SimTime.MINUTE);
 
-  /** As a provisioning or failover tool sets it up. */
+  /** A channel as a provisioning or failover tool sets it up. */
   static SourceChannel complete(ReplicaSettings settings) {
     return new SourceChannel(
         Account.REPL.label(),

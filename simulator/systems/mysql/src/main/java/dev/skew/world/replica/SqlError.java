@@ -119,7 +119,7 @@ public record SqlError(int code, String text) {
             .formatted(channel.user(), host, channel.hasPassword() ? "YES" : "NO"));
   }
 
-  /** The same for the application, or {@code ER_BAD_DB_ERROR}. */
+  /** The application's {@code ER_ACCESS_DENIED_ERROR} or {@code ER_BAD_DB_ERROR}. */
   static SqlError rejectedLogin(Login login, String host) {
     return login == Login.WRONG_DATABASE
         ? new SqlError(1049, "Unknown database '" + Login.UNKNOWN_DATABASE + "'")
@@ -218,7 +218,7 @@ public record SqlError(int code, String text) {
     return new SqlError(2003, "Can't connect to MySQL server on '" + host + ":3306'");
   }
 
-  /** The same with the error number of the operating system. */
+  /** {@code CR_CONN_HOST_ERROR} with the error number of the operating system. */
   static SqlError cannotConnect(String host, int errno) {
     return new SqlError(2003, cannotConnect(host).text() + " (" + errno + ")");
   }
@@ -238,7 +238,7 @@ public record SqlError(int code, String text) {
     return CONNECT_ERRORS.contains(code);
   }
 
-  /** The same for an error as a client prints it. */
+  /** Whether an error, as a client prints it, refuses a connection. */
   public static boolean refusesConnection(String line) {
     return !line.isEmpty()
         && CONNECT_ERRORS.stream().anyMatch(code -> line.startsWith("ERROR " + code + ":"));
@@ -259,7 +259,7 @@ public record SqlError(int code, String text) {
         "Got fatal error 1236 from source when reading data from binary log: '" + message + "'");
   }
 
-  /** As a client prints it. */
+  /** The error as a client prints it. */
   String line() {
     return "ERROR " + code + ": " + text;
   }

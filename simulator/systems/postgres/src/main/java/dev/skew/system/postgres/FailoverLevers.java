@@ -38,7 +38,7 @@ final class FailoverLevers {
     this.patroni = scenario.machinery().section(PostgresSettings.class).patroni();
   }
 
-  /** For a fault of the store that holds the leader key. */
+  /** The levers for a fault of the store that holds the leader key. */
   List<Lever> withoutStore() {
     Duration patience = patroni.retryTimeout().multipliedBy(3);
     Duration ttl = patroni.ttl().multipliedBy(3);
@@ -59,7 +59,7 @@ final class FailoverLevers {
         COMMANDS);
   }
 
-  /** For a fault of a database host, or of one of its processes. */
+  /** The levers for a fault of a database host, or of one of its processes. */
   List<Lever> withoutMember(FaultHit hit) {
     Fault fault = hit.fault();
     boolean hasStandby = MachineHits.membersOf(hit.component(), scenario).size() > 1;

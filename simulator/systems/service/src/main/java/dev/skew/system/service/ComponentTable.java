@@ -54,7 +54,7 @@ final class ComponentTable {
       return parsed().group(2);
     }
 
-    /** Without the query. */
+    /** The path, without the query. */
     String path() {
       return Objects.requireNonNullElse(parsed().group("path"), "/").replaceFirst("[?#].*", "");
     }

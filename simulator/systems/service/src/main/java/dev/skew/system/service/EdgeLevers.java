@@ -18,7 +18,7 @@ import java.util.Optional;
 record EdgeLevers(CallGraph.Call edge, CallGraph graph) {
   private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(1);
 
-  /** For a fault that arrives from the callee. Only the nearest caller has choices. */
+  /** The levers for a fault that arrives from the callee. Only the nearest caller has choices. */
   List<Lever> against(FaultHit hit) {
     Strain strain = hit.strain();
     List<Lever> levers = new ArrayList<>();
@@ -35,7 +35,7 @@ record EdgeLevers(CallGraph.Call edge, CallGraph graph) {
     return levers.stream().map(lever -> lever.offeredIf(isNearest)).toList();
   }
 
-  /** For a caller that does not return its connections. */
+  /** The levers for a caller that does not return its connections. */
   List<Lever> againstLeak() {
     return pool().isEmpty()
         ? List.of()

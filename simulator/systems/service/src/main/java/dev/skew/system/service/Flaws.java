@@ -23,7 +23,7 @@ import java.util.function.Function;
  *
  * @param isWaiting whether the time that the slowdown adds uses no CPU
  * @param status the HTTP status of the failed requests; 0 for the default
- * @param leakedBytes per request
+ * @param leakedBytes the leak per request
  * @param connectionLeak the fraction of the calls that do not return their connection
  * @param calls how often each call is made
  * @param endpoint the only endpoint, job or route that is affected; empty for all

@@ -12,7 +12,7 @@ final class JobHistory {
   private JobHistory() {}
 
   /**
-   * @param atMillis since the epoch
+   * @param atMillis the time since the epoch
    */
   static void collect(ScheduledJob job, long atMillis, SignalSink sink) {
     long work = job.typicalWorkNanos() / SimTime.MILLISECOND;

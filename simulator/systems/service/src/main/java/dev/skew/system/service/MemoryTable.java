@@ -39,7 +39,7 @@ final class MemoryTable {
           onHeapFull.or(other::onHeapFull));
     }
 
-    /** Empty unless these settings or the runtime limit the heap. */
+    /** Returns empty unless these settings or the runtime limit the heap. */
     Optional<Heap> toHeap(Optional<Heap.Sizing> sizing) {
       return heap.isEmpty() && sizing.isEmpty()
           ? Optional.empty()

@@ -46,7 +46,7 @@ final class RoutineReleases {
    * Changes one or two services that the timeline leaves alone, so that the earliest change is not
    * the cause.
    *
-   * @param tags of the services that can be rolled out without errors, in a fixed order
+   * @param tags the tags of the services that can be rolled out without errors, in a fixed order
    */
   static List<TimelineEntry> beforeIncident(
       Scenario scenario, Seed seed, Map<String, String> tags) {

@@ -232,7 +232,6 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
     pods.rollouts().onChanged(program, tag, variables);
   }
 
-  /** The current instances of a service. */
   List<NodeId> instancesOf(String service) {
     return services.instancesOf(service);
   }

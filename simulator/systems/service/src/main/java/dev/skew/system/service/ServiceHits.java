@@ -44,7 +44,6 @@ record ServiceHits(FaultCommand command, ServiceScope services) {
     return failing(fault).map(service -> at(service, Strain.FAILING)).orElse(List.of());
   }
 
-  /** The flaws that a fault gives a service. */
   static Flaws flawsOf(Fault fault) {
     if (fault instanceof RolloutFaults.Release release) {
       return release.flaws();

@@ -103,7 +103,7 @@ record ServiceHosts(
     return services.pods().has(service) ? List.of() : services.instancesOf(service);
   }
 
-  /** False if the machine refuses a connection to the port. */
+  /** Returns false if the machine refuses a connection to the port. */
   private static boolean listens(Hosts hosts, NodeId node, int port) {
     Hosts.Reach reach = hosts.reach(null, node, port);
     if (reach == Hosts.Reach.SILENT) {

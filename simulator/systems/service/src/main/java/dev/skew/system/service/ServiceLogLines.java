@@ -152,7 +152,7 @@ record ServiceLogLines(Application application, Directory directory, boolean log
     };
   }
 
-  /** As nginx words it. */
+  /** The failure as nginx words it. */
   private static String upstreamFailure(AttemptEnded ended) {
     return switch (ended.outcome()) {
       case TIMEOUT ->

@@ -68,7 +68,7 @@ record ServiceMeters(ServiceObservation services, int exactSamples, Supplier<Lon
     };
   }
 
-  /** For a measure that follows single requests. */
+  /** A meter that reads NaN, for a measure that follows single requests. */
   private static Meter unknownForASample() {
     return new Meter() {
       @Override

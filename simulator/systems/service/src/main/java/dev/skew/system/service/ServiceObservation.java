@@ -63,7 +63,6 @@ final class ServiceObservation {
     return Optional.ofNullable(pods.endpoints(service));
   }
 
-  /** The current instances of all services. */
   List<NodeId> instances() {
     return graph.instances().keySet().stream()
         .flatMap(each -> instancesOf(each).stream())

@@ -53,7 +53,6 @@ final class ServiceRollouts {
     this.cluster = cluster;
   }
 
-  /** The instances that get a change. */
   List<NodeId> instancesOf(Change change) {
     List<NodeId> all = configured.instancesOf(change.service());
     return change.canary() == 0 ? all : all.subList(0, change.canary());

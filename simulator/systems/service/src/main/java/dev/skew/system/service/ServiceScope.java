@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Checks the names in a command against the services of a scenario. An empty name passes. */
 record ServiceScope(ServiceGraph graph, Model model, boolean knowsAllNames) {
 
-  /** For the questions that do not depend on the model. */
+  /** Creates a scope for the questions that do not depend on the model. */
   ServiceScope(ServiceGraph graph) {
     this(graph, Model.DEFAULT, false);
   }
@@ -47,7 +47,6 @@ record ServiceScope(ServiceGraph graph, Model model, boolean knowsAllNames) {
     return of(scope).flatMap(check);
   }
 
-  /** The services of some kinds. */
   static List<String> services(FaultScope scope, Predicate<Kind> kinds) {
     return of(scope).map(services -> services.names(kinds)).orElse(List.of());
   }

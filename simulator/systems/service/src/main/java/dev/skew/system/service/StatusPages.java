@@ -31,7 +31,7 @@ final class StatusPages {
   private static final double MIN_SLOWDOWN_FACTOR = 2;
   private static final double MIN_FAILED_SHARE = 0.05;
 
-  /** From the mildest to the worst. */
+  /** The degrees of impact, from the mildest to the worst. */
   private enum Impact {
     NONE("none", "All Systems Operational", ""),
     SLOW("minor", "Minor Service Outage", "Increased latency"),

@@ -23,7 +23,7 @@ final class CacheServer implements Behavior {
   private final DurableState durable;
   private final int keys;
 
-  /** In order of expiry; empty if entries do not expire. */
+  /** The entries, in order of expiry; empty if entries do not expire. */
   private final ArrayDeque<Entries> expiring = new ArrayDeque<>();
 
   private int loaded;

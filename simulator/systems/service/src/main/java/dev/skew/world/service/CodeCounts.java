@@ -6,7 +6,9 @@ import java.util.TreeMap;
 
 /** The number of responses with each HTTP status code. */
 final class CodeCounts {
-  /** In the order of their first occurrence, which nearly always puts 200 first. */
+  /**
+   * The status codes, in the order of their first occurrence, which nearly always puts 200 first.
+   */
   private int[] codes = new int[0];
 
   private long[] counts = new long[0];

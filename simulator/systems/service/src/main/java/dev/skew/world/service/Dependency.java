@@ -41,7 +41,9 @@ public final class Dependency {
   private final ProxyCounters proxy = new ProxyCounters();
   private final OutlierDetector outliers;
 
-  /** For the breaker and the outlier detector, which react to the order of single failures. */
+  /**
+   * A gauge for the breaker and the outlier detector, which react to the order of single failures.
+   */
   private final LoadGauge failureLimit;
 
   /** By node index, the instances that have replied since their connection was last lost. */

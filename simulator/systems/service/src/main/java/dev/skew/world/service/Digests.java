@@ -15,12 +15,12 @@ final class Digests {
     return hash ^ (hash >>> 33);
   }
 
-  /** In [0, 1). */
+  /** Maps a text to a number in [0, 1). */
   static double unit(String text) {
     return (digest(text) >>> 11) * 0x1.0p-53;
   }
 
-  /** In [0, count). */
+  /** Maps a text to a number in [0, count). */
   static int slot(String text, int count) {
     return (int) Math.floorMod(digest(text), (long) count);
   }

@@ -14,7 +14,7 @@ public final class DurableState {
 
   final List<Partition> partitions = new ArrayList<>();
 
-  /** By job name, when its last successful run ended on the machine's clock; never iterated. */
+  /** When the last successful run of each job ended on the machine's clock; never iterated. */
   final Map<String, Long> lastSuccessNanos;
 
   private final Map<String, DurableState> roles = new TreeMap<>();

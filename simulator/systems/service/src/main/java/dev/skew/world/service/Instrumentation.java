@@ -38,7 +38,10 @@ final class Instrumentation {
     this.received = passed == null ? new Span.Context(context.tracing.nextId()) : passed;
   }
 
-  /** Null unless tracing is on and the job runs in one of the team's applications or ingresses. */
+  /**
+   * Returns null unless tracing is on and the job runs in one of the team's applications or
+   * ingresses.
+   */
   static @Nullable Instrumentation of(ServiceContext context, Job job) {
     if (!context.tracing.isOn() || job.caller == null) {
       return null;

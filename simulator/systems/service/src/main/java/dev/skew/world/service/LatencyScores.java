@@ -36,7 +36,7 @@ final class LatencyScores {
   /**
    * Picks an instance; empty if the selection panics.
    *
-   * @param instances at least one; unmeasured ones come first
+   * @param instances the instances, at least one; unmeasured ones come first
    */
   Optional<NodeId> choose(List<NodeId> instances) {
     long longest = Long.MIN_VALUE;

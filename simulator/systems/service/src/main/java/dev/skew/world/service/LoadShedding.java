@@ -3,11 +3,11 @@ package dev.skew.world.service;
 /**
  * The policy by which an instance rejects requests although its queue has room.
  *
- * @param limit with {@link Policy#QUEUE_LENGTH}, the queue length at which shedding starts
- * @param targetNanos with {@link Policy#CODEL}, how long a request may wait while there is a
- *     standing queue
- * @param intervalNanos with {@link Policy#CODEL}, how long a request may wait otherwise, and the
- *     time without an empty queue after which it counts as standing
+ * @param limit the queue length at which {@link Policy#QUEUE_LENGTH} starts to shed
+ * @param targetNanos how long {@link Policy#CODEL} lets a request wait while there is a standing
+ *     queue
+ * @param intervalNanos how long {@link Policy#CODEL} lets a request wait otherwise, and the time
+ *     without an empty queue after which it counts as standing
  */
 public record LoadShedding(Policy policy, int limit, long targetNanos, long intervalNanos) {
 

@@ -155,14 +155,14 @@ final class MessageBroker implements Behavior {
     /** The messages of the current delivery; 0 if there is none, or its message was removed. */
     int inDelivery;
 
-    /** Until when the real messages of the last delivery are being processed. */
+    /** The time until which the real messages of the last delivery are being processed. */
     long sequenceEndNanos;
 
     private boolean isBusy;
     private int pending;
     private int failed;
 
-    /** Of the failed messages, those that reached no consumer. */
+    /** The failed messages that reached no consumer. */
     private int unreceived;
 
     private boolean awaitsRetry;

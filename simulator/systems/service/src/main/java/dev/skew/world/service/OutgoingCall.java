@@ -293,7 +293,6 @@ final class OutgoingCall {
     finish(result);
   }
 
-  /** Cancels the call. */
   void abandon() {
     if (stop != null) {
       stop.run();

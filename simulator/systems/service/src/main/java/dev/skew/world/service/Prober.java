@@ -21,7 +21,9 @@ final class Prober implements Behavior {
   private final StepRunner steps;
   private final Map<String, Reading> readings = new TreeMap<>();
 
-  /** Until then it reports {@link #FAILED}. The probes go on, so the run does not change. */
+  /**
+   * The time until which it reports {@link #FAILED}. The probes go on, so the run does not change.
+   */
   private long failsUntilNanos;
 
   /**

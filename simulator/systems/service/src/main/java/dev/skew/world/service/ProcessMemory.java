@@ -21,7 +21,10 @@ final class ProcessMemory {
   private final long idleBytes;
   private long leakedBytes;
 
-  /** Until when a defect that exhausts the heap has had its effect; negative before the first. */
+  /**
+   * The time until which a defect that exhausts the heap has had its effect; negative before the
+   * first.
+   */
   private long exhaustedUntilNanos = -1;
 
   ProcessMemory(ServiceContext context, IntSupplier inProgress) {

@@ -10,7 +10,7 @@ final class Reachability {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** From then on it counts as unreachable, unless a response arrives. */
+  /** The time from which it counts as unreachable, unless a response arrives. */
   private long lostAtNanos = NEVER;
 
   void onSent(long nowNanos) {

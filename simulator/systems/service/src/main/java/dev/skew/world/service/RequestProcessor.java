@@ -26,7 +26,7 @@ final class RequestProcessor {
   private final RequestAdmission admission;
   private final Map<CallKey, Job> activeJobs = new HashMap<>(); // never iterated
 
-  /** By node index; any other caller is a user. */
+  /** The node indexes of the instances; any other caller is a user. */
   private final BitSet instances = new BitSet();
 
   /** Stands for the resolvers of the users, whose requests never arrive if it fails. */

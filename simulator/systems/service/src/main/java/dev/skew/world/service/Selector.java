@@ -16,7 +16,7 @@ final class Selector<T> {
   private double phase = -1;
 
   /**
-   * @param options at least one
+   * @param options the options, at least one
    */
   Selector(ServiceContext context, List<T> options, ToDoubleFunction<T> share) {
     this.context = context;

@@ -214,7 +214,7 @@ final class ServiceContext {
     respond(job, count, result, job.arrivedNanos);
   }
 
-  /** The same for requests that got a worker at some time. */
+  /** Counts and sends the response to requests that got a worker at the given time. */
   void respond(Job job, int count, Result result, long startedNanos) {
     long elapsedNanos = shared.nowNanos - job.arrivedNanos;
     if (job.caller == null) {

@@ -16,7 +16,7 @@ public sealed interface ServiceEvent extends TraceEvent {
    *
    * @param edge caller and callee, as {@code svc-order:database}
    * @param request the originating user request
-   * @param attempt from 1
+   * @param attempt the attempt, counted from 1
    * @param count the number of real attempts that it stands for
    */
   record AttemptSent(NodeId node, EdgeName edge, long request, int attempt, int count)
@@ -42,7 +42,7 @@ public sealed interface ServiceEvent extends TraceEvent {
   /**
    * An attempt has completed or timed out.
    *
-   * @param attempt from 1
+   * @param attempt the attempt, counted from 1
    * @param outcome a {@link Status}, {@code timeout}, {@code unreachable} or {@code unresolved}
    * @param count the number of real attempts that it stands for
    * @param code the HTTP status of the response, or 0; for logs only

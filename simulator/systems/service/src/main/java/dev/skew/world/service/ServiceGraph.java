@@ -70,7 +70,6 @@ public record ServiceGraph(
     return services.get(0).name();
   }
 
-  /** The service that a node is an instance of. */
   public ServiceSettings serviceOf(NodeId node) {
     for (ServiceSettings service : services) {
       if (instancesOf(service.name()).contains(node) && !application.isRole(service.name())) {

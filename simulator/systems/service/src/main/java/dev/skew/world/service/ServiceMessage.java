@@ -14,7 +14,7 @@ public sealed interface ServiceMessage extends WireMessage {
   /**
    * A call.
    *
-   * @param attempt from 1
+   * @param attempt the attempt, counted from 1
    * @param remainingNanos the remaining time, as in gRPC's {@code grpc-timeout} header; 0 if
    *     deadlines are not propagated
    * @param context null unless the caller is traced
@@ -28,7 +28,7 @@ public sealed interface ServiceMessage extends WireMessage {
       Span.@Nullable Context context)
       implements ServiceMessage {
 
-    /** From a caller that is not traced. */
+    /** Creates a call from a caller that is not traced. */
     public Call(
         long id, ServiceRequest request, int attempt, long remainingNanos, Envelope envelope) {
       this(id, request, attempt, remainingNanos, envelope, null);

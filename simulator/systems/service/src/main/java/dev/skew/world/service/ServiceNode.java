@@ -120,7 +120,6 @@ public final class ServiceNode {
         : new ApplicationServer(context, component, steps);
   }
 
-  /** The name of the service. */
   public String service() {
     return context.service().name();
   }

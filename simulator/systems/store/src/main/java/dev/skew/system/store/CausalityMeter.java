@@ -57,7 +57,7 @@ final class CausalityMeter extends Meter.OfOperationsAndRecords {
     return inspector.count(issue);
   }
 
-  /** Empty for CRDTs, whose writes are merged instead of ordered. */
+  /** Returns empty for CRDTs, whose writes are merged instead of ordered. */
   private Optional<Version> version(StoreEvent.WriteVersioned written) {
     Versioning versioning = store.versioningOf(written.key());
     return switch (versioning) {

@@ -9,10 +9,10 @@ sealed interface KeyAction extends Fault {
   /** The longest percent-encoded key or value; two of them fit into one command line. */
   int MAX_TEXT_LENGTH = 1_800;
 
-  /** In the year 2255; its nanoseconds still fit into a long. */
+  /** A time in the year 2255, whose nanoseconds still fit into a long. */
   long MAX_TIMESTAMP_MICROS = 9_000_000_000_000_000L;
 
-  /** With its keyspace, such as {@code users:alice}. */
+  /** The key with its keyspace, such as {@code users:alice}. */
   String key();
 
   ConsistencyLevel level();

@@ -27,7 +27,6 @@ record NodetoolSession(Hosts hosts, NodeId id, StoreServer server, Arguments arg
     return StoreSystem.deployment(hosts);
   }
 
-  /** The nodes of the ring. */
   List<NodeId> members() {
     return deployment().members().stream()
         .filter(each -> !deployment().plan().ring().isRemoved(each))

@@ -17,7 +17,7 @@ import java.util.List;
 record StorePlan(StoreSettings settings, HashRing ring) {
 
   /**
-   * @param members at least one
+   * @param members the members, at least one
    */
   static StorePlan of(dev.skew.rehearse.scenario.StoreSettings scenario, List<NodeId> members) {
     var repair = scenario.repair();

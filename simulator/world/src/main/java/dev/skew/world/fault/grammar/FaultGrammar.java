@@ -73,7 +73,7 @@ public final class FaultGrammar {
     return summary.isEmpty() ? shortened(render(command)) : summary;
   }
 
-  /** The same for a recorded line. */
+  /** Describes a recorded line for people, by its summary or else its start. */
   public static String describe(String line) {
     try {
       List<FaultCommand> commands =
@@ -94,17 +94,19 @@ public final class FaultGrammar {
         + command.duration().map(each -> ", for " + Quantities.duration(each)).orElse("");
   }
 
-  /** The same with the nodes that it selected. */
+  /** What a command does, in words, with the nodes that it selected. */
   public static String inWords(FaultCommand command, List<String> nodes) {
     return located(command, Listing.of(nodes, MAX_NODES));
   }
 
-  /** The same for a recorded line, with its selectors; any other text is returned as it is. */
+  /**
+   * What a recorded line does, in words, with its selectors; any other text is returned as it is.
+   */
   public static String inWords(String line) {
     return inWords(line, command -> located(command, command.nodes().inWords()));
   }
 
-  /** The same for a recorded line that selected these nodes. */
+  /** What a recorded line does, in words, with the nodes that it selected. */
   public static String inWords(String line, List<String> nodes) {
     return inWords(line, command -> inWords(command, nodes));
   }

@@ -51,7 +51,6 @@ final class FaultTracker {
     return List.copyOf(auditLog);
   }
 
-  /** Records a rejected command. */
   void recordRejection(String entry, FaultCommand command, Reason reason) {
     record(
         new FaultEvent.Refused(entry, command, reason), FaultAuditEntry.Kind.REJECTED, List.of());

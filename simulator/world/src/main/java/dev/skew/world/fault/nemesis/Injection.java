@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * An active fault.
  *
- * @param number in the order of injection, unique within the run
+ * @param number the number, in the order of injection, unique within the run
  * @param entry the timeline entry's name, or the operator's command id
  * @param nodes the selected nodes, in the order of {@link NodeId}
  */

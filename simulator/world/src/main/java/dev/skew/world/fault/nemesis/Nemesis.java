@@ -126,7 +126,7 @@ public final class Nemesis {
     return tracker.hasDisruptiveFault();
   }
 
-  /** The same, ignoring remediations. */
+  /** Whether a disruptive fault is active, ignoring remediations. */
   public boolean isFaultActive() {
     return active().stream()
         .filter(Injection::isDisruptive)

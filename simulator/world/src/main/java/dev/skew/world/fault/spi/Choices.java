@@ -86,7 +86,7 @@ public final class Choices {
     return only(require(role, ifNone), selector, other -> ifOther.with(other.id(), other.role()));
   }
 
-  /** The same with generic messages. */
+  /** Selects among the members of a role, and refuses with generic messages. */
   public List<NodeId> ofRole(String role, NodeSelector selector) {
     return only(
         require(role, Refusal.NO_NODES_OF_ROLE),

@@ -111,7 +111,7 @@ public final class FaultType<F extends Fault> {
     return new Verb.Builder<>(group, name, type, layer, name.equals("write-file"));
   }
 
-  /** The same for a built-in command that does not act on the server process. */
+  /** Starts the declaration of a built-in command that does not act on the server process. */
   public static <F extends Fault> Verb.Builder<F> on(
       Layer layer, String group, String name, Class<F> type) {
     return new Verb.Builder<>(group, name, type, layer, false);
@@ -127,7 +127,7 @@ public final class FaultType<F extends Fault> {
     return this;
   }
 
-  /** The same for the faults with one setting, such as {@code --state off}. */
+  /** Says what the faults with one setting do, such as {@code --state off}. */
   public FaultType<F> phraseIf(String setting, String template) {
     phrases.add(setting, template);
     return this;
@@ -176,7 +176,10 @@ public final class FaultType<F extends Fault> {
     return this;
   }
 
-  /** The same for a command that is refused with a code if, and only if, the name is absent. */
+  /**
+   * Declares a name that only a run can look up. The command is refused with the code if, and only
+   * if, the name is absent.
+   */
   public FaultType<F> referringTo(Function<F, String> name, ReasonCode ifAbsent) {
     return referringTo(name, (fault, reason, cluster) -> reason.is(ifAbsent));
   }
@@ -221,7 +224,7 @@ public final class FaultType<F extends Fault> {
     return this;
   }
 
-  /** The same with the labels of classes in the catalog. */
+  /** Sets other classes for the forms that meet a condition, by their labels in the catalog. */
   public FaultType<F> drillIf(Predicate<F> condition, List<String> labels) {
     diagnoses.acceptIf(condition, diagnoses.referTo(labels));
     return this;
@@ -241,14 +244,20 @@ public final class FaultType<F extends Fault> {
     return causeIf(fault -> true, causes);
   }
 
-  /** The same for the forms that meet a condition. The first condition that holds applies. */
+  /**
+   * Sets the classes that name the cause of the forms that meet a condition. The first condition
+   * that holds applies.
+   */
   public FaultType<F> causeIf(Predicate<F> condition, FaultClass... causes) {
     List<FaultClass> classes = List.of(causes);
     diagnoses.addCause(condition, () -> classes);
     return this;
   }
 
-  /** The same with the labels of classes in the catalog. */
+  /**
+   * Sets the classes that name the cause of the forms that meet a condition, by their labels in the
+   * catalog.
+   */
   public FaultType<F> causeIf(Predicate<F> condition, List<String> labels) {
     diagnoses.addCause(condition, diagnoses.referTo(labels));
     return this;
@@ -278,7 +287,10 @@ public final class FaultType<F extends Fault> {
     return this;
   }
 
-  /** Like {@link #locatedAt}, for a command that drills of models 1 to 3 leave without a place. */
+  /**
+   * Names a component as {@link #locatedAt} does, for a command that drills of models 1 to 3 leave
+   * without a place.
+   */
   public FaultType<F> naming(BiFunction<F, FaultScope, String> component) {
     named = component;
     return this;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A flag of a command, with its parser and formatter.
  *
- * @param name without the dashes
+ * @param name the name, without the dashes
  * @param value the placeholder in help; empty for a switch
  * @param fallback the default value; null if the flag is required
  * @param help one line

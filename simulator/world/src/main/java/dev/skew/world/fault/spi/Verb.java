@@ -63,13 +63,13 @@ public record Verb<F extends Fault>(
 
   /** How long a fault stays active after it is applied. */
   public enum Lifetime {
-    /** Until its duration ends or it is cleared. */
+    /** The fault is active until its duration ends or it is cleared. */
     LASTING,
-    /** Only if the command has a duration. */
+    /** The fault stays active only if the command has a duration. */
     IF_TIMED,
-    /** Until it ends itself; the command takes no duration. */
+    /** The fault is active until it ends itself; the command takes no duration. */
     UNTIL_DONE,
-    /** Not at all. */
+    /** The command acts at once, and leaves no active fault. */
     AT_ONCE
   }
 
@@ -85,7 +85,7 @@ public record Verb<F extends Fault>(
       return get.apply(fault).equals(flag.fallback());
     }
 
-    /** As written in a command; empty for a switch. */
+    /** Its value as written in a command; empty for a switch. */
     String valueOf(F fault) {
       return flag.isSwitch() ? "" : flag.write().apply(get.apply(fault));
     }

@@ -17,7 +17,7 @@ public final class Words {
   /**
    * One word.
    *
-   * @param offset of its first character in the line
+   * @param offset the offset of its first character in the line
    */
   public record Word(String text, int offset, boolean quoted) {
 

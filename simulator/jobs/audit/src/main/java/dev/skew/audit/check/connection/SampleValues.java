@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 
 /** Finds the addresses and credentials of receivers that still have a value from a tutorial. */
 record SampleValues(RoutingDeployment deployment) {
-  /** As in {@code your-password}, {@code CHANGE_ME}, {@code T000/XXXX} and {@code <webhook-id>}. */
+  /**
+   * Matches a sample value, as in {@code your-password}, {@code CHANGE_ME}, {@code T000/XXXX} and
+   * {@code <webhook-id>}.
+   */
   private static final Pattern SAMPLE =
       Pattern.compile(
           "(?i)^password$|(?<![a-z0-9])(your[-_/]|(change|replace)[-_/]?(me|this|with)|placeholder|x{3,}+(?![a-z0-9]))|<(?!secret>)[\\w -]++>");

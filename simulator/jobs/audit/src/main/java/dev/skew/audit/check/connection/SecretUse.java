@@ -32,7 +32,7 @@ record SecretUse(String kind, String name, String key, Origin origin) {
         .flatMap(each -> each);
   }
 
-  /** For a container of a workload. */
+  /** The uses of secrets by a container of a workload. */
   static Stream<SecretUse> in(Container container) {
     ConfigFile definition = container.definitions().get(0);
     return Stream.concat(

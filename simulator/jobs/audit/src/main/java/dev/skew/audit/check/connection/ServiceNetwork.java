@@ -17,7 +17,10 @@ record ServiceNetwork(Container service) {
   private static final Pattern LOOPBACK =
       Pattern.compile("(127(\\.\\d+){3}|localhost|\\[::1]):\\d+");
 
-  /** Empty unless all of its Compose files agree on {@code network_mode}. Swarm ignores the key. */
+  /**
+   * Returns empty unless all of its Compose files agree on {@code network_mode}. Swarm ignores the
+   * key.
+   */
   Optional<String> mode() {
     String mode = service.definitions().get(0).text("network_mode");
     boolean mayDiffer =

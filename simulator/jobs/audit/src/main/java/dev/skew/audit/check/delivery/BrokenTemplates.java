@@ -185,7 +185,7 @@ final class BrokenTemplates {
         .orElse(isDefined);
   }
 
-  /** Empty if Skew does not read all files that the pattern can match. */
+  /** Returns empty if Skew does not read all files that the pattern can match. */
   private static Optional<Answer> loads(Container container, String pattern, List<String> files) {
     String path = FileNames.resolve(container.configurationPath(), pattern);
     boolean isKnown =

@@ -51,8 +51,8 @@ record Inhibitor(AlertName name, PartialLabels labels, boolean isHeartbeat) {
   }
 
   /**
-   * For a rule whose source it matches. Two alerts that may both match both sides are taken to
-   * spare each other.
+   * Whether this alert mutes a target, under a rule whose source it matches. Two alerts that may
+   * both match both sides are taken to spare each other.
    */
   Answer mutes(Inhibition rule, PartialLabels target) {
     if (labels.satisfy(rule.target()).and(target.satisfy(rule.source())).isPossible()) {

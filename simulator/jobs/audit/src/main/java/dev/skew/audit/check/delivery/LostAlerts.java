@@ -54,7 +54,9 @@ record LostAlerts(CheckInfo info, RoutedTree tree) {
                     : weigh(cause, alert, end));
   }
 
-  /** For an alert that other routes deliver, which makes the loss of a receiver a warning. */
+  /**
+   * Finds a branch that misses an alert which other routes deliver, so the loss is only a warning.
+   */
   private Optional<AuditFinding> missedBranch(RoutedAlert alert) {
     List<Branch> branches =
         tree.router().branches().stream().filter(each -> each.isIncluded().isPossible()).toList();

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /**
  * A routing tree with the alerts that enter it.
  *
- * @param alerts also those that no server loads, so that their routes do not seem unused
+ * @param alerts the alerts, including those that no server loads, so that their routes do not seem
+ *     unused
  */
 record RoutedTree(Router router, List<RoutedAlert> alerts, Reachability reachability) {
   private record All(List<RoutedTree> trees) {}

@@ -57,7 +57,7 @@ final class NetworkPolicies {
     this.policies = policies;
   }
 
-  /** Empty if there are none, or if the policies of a network plugin can allow more. */
+  /** Returns empty if there are none, or if the policies of a network plugin can allow more. */
   static Optional<NetworkPolicies> of(Deployment deployment) {
     List<Manifest> all =
         deployment.repository().manifests().stream()

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /**
  * A monitor or a PrometheusRule.
  *
- * @param isSelected by any server
+ * @param isSelected whether any server selects it
  * @param parts its jobs or its rules
  */
 record Selectable(Manifest resource, Conclusion isSelected, List<Part> parts) {

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param start the time of offset 0
  * @param isAligned whether the timeline has timestamps; otherwise its start is assumed
- * @param overrides by index, the user's command for a finding that no row describes; can be empty
+ * @param overrides the user's command for each finding that no row describes, by index; can be
+ *     empty
  */
 record AlignedMetrics(
     Analysis analysis,

@@ -44,7 +44,7 @@ record ApplicationText(
         && SystemSchema.all().stream().noneMatch(system -> system.name().equals(name));
   }
 
-  /** The same in a {@link CauseSystem}. */
+  /** Whether a service can have this name in a {@link CauseSystem}. */
   static boolean isAvailableInFull(String name) {
     return isAvailable(name)
         && !List.of("cache", "queue", "worker", "client", "system").contains(name);
@@ -56,7 +56,7 @@ record ApplicationText(
         .toList();
   }
 
-  /** Without those that only serve another one. */
+  /** The stores, without those that only serve another one. */
   private List<String> stores() {
     List<String> used =
         inventory.systems().stream().map(each -> each.text(SystemTerms.Setting.USES)).toList();

@@ -24,7 +24,7 @@ public final class BuiltInIncidents {
   private static final String DIRECTORY = "incidents/";
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-  /** For each incident, offsets alternating with their virtual times, in seconds. */
+  /** The anchors of each incident: offsets alternating with their virtual times, in seconds. */
   private static final SortedMap<String, List<Integer>> ANCHORS = readAnchors();
 
   private BuiltInIncidents() {}

@@ -60,7 +60,7 @@ record ChainTiming(Impact impact, Mechanisms catalog) {
     return later.get(0).lead().plus(link.precedesNext() ? STEP : Duration.ZERO);
   }
 
-  /** At most half of the impact. */
+  /** The length of the trigger, which is at most half of the impact. */
   private Duration triggerLength() {
     long startNanos = impact.start().orElseThrow().value();
     return impact

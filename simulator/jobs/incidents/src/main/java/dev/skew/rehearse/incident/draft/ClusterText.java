@@ -24,7 +24,9 @@ record ClusterText(
 
   static final int SERVICE_WORK_MILLIS = 20;
 
-  /** Per workload. A long run lowers its request rate to stay within this number. */
+  /**
+   * The most requests per workload. A long run lowers its request rate to stay within this number.
+   */
   private static final double MAX_REQUESTS = 20_000;
 
   private static final double MAX_RATE = 5;

@@ -37,7 +37,9 @@ final class CommandTemplate {
     return assumptions;
   }
 
-  /** Empty if the clause lacks a size that has no default, or has one that is out of range. */
+  /**
+   * Returns empty if the clause lacks a size that has no default, or has one that is out of range.
+   */
   Optional<String> fill(PhraseRule rule) {
     String template = rule.template();
     String command =

@@ -17,7 +17,10 @@ record Contradictions(List<RowEvent> history, List<RowEvent> active, long nowNan
   /** Within this time, a second report is a repetition. */
   private static final long REPETITION_NANOS = Duration.ofMinutes(5).toNanos();
 
-  /** For a crash or a pause. It may explain an earlier symptom, or repeat a recent row. */
+  /**
+   * Checks a crash or a pause for a contradiction. It may explain an earlier symptom, or repeat a
+   * recent row.
+   */
   Optional<String> ofFault(Mention mention, ClauseTarget target) {
     PhraseRule rule = mention.rule();
     if (rule.isSymptom() || mention.isFinding() || !rule.topic().matches("crash|pause|reboot")) {
@@ -31,7 +34,7 @@ record Contradictions(List<RowEvent> history, List<RowEvent> active, long nowNan
         .map(event -> sentence("%s fails, but it has been down since row %d.", mention, event));
   }
 
-  /** For a failover or a transfer of leadership. */
+  /** Checks a failover or a transfer of leadership for a contradiction. */
   Optional<String> ofSuccessor(Mention mention, ClauseTarget target) {
     return down(target)
         .map(
@@ -39,7 +42,7 @@ record Contradictions(List<RowEvent> history, List<RowEvent> active, long nowNan
   }
 
   /**
-   * For a report that a node is back, which ends no fault.
+   * Checks a report that a node is back, which ends no fault.
    *
    * @param isExplainedLater whether a later row finds a fault, which may be the missing one
    */

@@ -64,7 +64,7 @@ public final class Draft {
   /**
    * A fault of the catalog that can be named as the cause.
    *
-   * @param description at the size that the catalog gives it
+   * @param description the description, at the size that the catalog gives it
    * @param others its names on other components
    */
   public record Proposal(String name, String description, String component, List<String> others) {}
@@ -182,7 +182,10 @@ public final class Draft {
     return withMetrics(analysis, findings, Map.of());
   }
 
-  /** Also replaces the commands of findings that no row describes, by index. Empty removes one. */
+  /**
+   * Takes the cluster and its load from metrics, and replaces the commands of findings that no row
+   * describes, by index. Empty removes one.
+   */
   public Draft withMetrics(
       Analysis analysis, List<Finding> findings, Map<Integer, String> commands) {
     return build(inputs.with(AlignedMetrics.of(analysis, findings, commands, inputs.timeline())));
@@ -273,7 +276,7 @@ public final class Draft {
     return new DraftBasis(plan, scenario).describe();
   }
 
-  /** The same for a given scenario; empty unless that is this draft under any name. */
+  /** The {@link #basis} of a given scenario; empty unless that is this draft under any name. */
   public Optional<ReplayBasis> basisOf(Scenario given) {
     boolean isSame =
         scenario.timeline().equals(given.timeline())
@@ -307,7 +310,7 @@ public final class Draft {
     return plan.impact().impact();
   }
 
-  /** One for each topic. */
+  /** One summary for each topic. */
   public List<FactSummary> facts() {
     return FactSummary.of(impact(), inputs.timeline());
   }
@@ -316,7 +319,6 @@ public final class Draft {
     return plan.impact().kind();
   }
 
-  /** The facts to ask for. */
   public List<FactSummary> questions() {
     return facts().stream().filter(fact -> fact.isOpen() && isNeeded(fact)).toList();
   }
@@ -387,12 +389,12 @@ public final class Draft {
     return recorded(plan.window()::virtualNanos);
   }
 
-  /** The same in another run, which maps the offsets of rows to virtual time in its own way. */
+  /** The impact in another run, which maps the offsets of rows to virtual time in its own way. */
   public Optional<RecordedImpact> recorded(LongUnaryOperator toVirtualNanos) {
     return plan.impact().recorded(toVirtualNanos);
   }
 
-  /** One per row of the timeline. */
+  /** One step for each row of the timeline. */
   public List<Step> steps() {
     return IntStream.range(0, plan.rows().size()).mapToObj(this::step).toList();
   }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The inputs of a draft.
  *
  * @param overrides the user's decisions, by row
- * @param impact as read, with the user's answers
+ * @param impact the impact as read, with the user's answers
  * @param team null if the draft has its own system
  * @param sooner how much earlier the responders act
  */

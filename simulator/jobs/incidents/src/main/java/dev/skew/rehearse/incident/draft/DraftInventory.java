@@ -57,7 +57,6 @@ record DraftInventory(
     return node.substring(0, Math.max(0, node.lastIndexOf('-')));
   }
 
-  /** The nodes that a command names. */
   static List<String> nodesIn(String command) {
     return NODES
         .matcher(command)
@@ -81,14 +80,14 @@ record DraftInventory(
     return groups;
   }
 
-  /** Empty if the host has no node. */
+  /** Returns empty if the host has no node. */
   Optional<String> groupOfHost(String host) {
     return Optional.ofNullable(hosts.get(host))
         .map(DraftInventory::groupOf)
         .filter(group -> !group.isEmpty());
   }
 
-  /** In the order of the plugins. */
+  /** The systems, in the order of the plugins. */
   List<SystemTerms> systems() {
     return SystemTerms.all().stream().filter(each -> sizes.containsKey(each.role())).toList();
   }
@@ -141,7 +140,7 @@ record DraftInventory(
     return only(needed, all).calledFor(words);
   }
 
-  /** Without the groups that are not needed, and without what is assumed about them. */
+  /** A copy without the groups that are not needed, and without what is assumed about them. */
   private DraftInventory only(Map<String, Integer> needed, List<String> allAssumptions) {
     Set<String> used =
         needed.keySet().stream()
@@ -163,8 +162,8 @@ record DraftInventory(
   }
 
   /**
-   * With the further systems and the sections that its systems need, given some words of rows or
-   * commands.
+   * A copy with the further systems and the sections that its systems need, given some words of
+   * rows or commands.
    */
   DraftInventory calledFor(Set<String> words) {
     Map<String, Integer> grown = new LinkedHashMap<>(sizes);

@@ -36,7 +36,7 @@ final class HostNames {
             && !Words.is("other-thing", first));
   }
 
-  /** Without the domain. */
+  /** A host name without the domain. */
   static String shorten(String host) {
     int dot = host.indexOf('.');
     return dot < 0 || Character.isDigit(host.charAt(0)) ? host : host.substring(0, dot);

@@ -172,7 +172,7 @@ final class ImpactPlanner {
         : used.withService(replay.service());
   }
 
-  /** Empty if clients use the data stores directly. */
+  /** Returns empty if clients use the data stores directly. */
   Optional<ApplicationText> application(DraftInventory inventory) {
     if (replay.service().isEmpty()
         && inventory.services().isEmpty()

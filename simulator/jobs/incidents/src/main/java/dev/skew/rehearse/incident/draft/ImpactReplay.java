@@ -235,7 +235,7 @@ record ImpactReplay(
     return Optional.empty();
   }
 
-  /** Null if it is unknown. */
+  /** Returns null if it is unknown. */
   static DraftEntry.@Nullable End end(Impact impact) {
     boolean isAction = impact.ending().map(each -> each.value().isAction()).orElse(true);
     return impact.end().map(each -> new DraftEntry.End(each.value(), isAction)).orElse(null);

@@ -72,7 +72,9 @@ final class LostMembers {
     return new Timed(fault.withFlag(NODES, String.join(",", victims)), link.lead(), link.length());
   }
 
-  /** Empty if the selection stays, as that of the leader or of a whole zone does. */
+  /**
+   * Returns an empty list if the selection stays, as that of the leader or of a whole zone does.
+   */
   private List<String> victims(Mechanism fault) {
     List<String> members = membersFromLast(fault.component());
     var amount = FaultGrammar.selector(fault.words().value(NODES).orElseThrow()).amount();

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * Takes the service, the times and the size of an impact from metrics. They replace what the text
  * says, but not what the user has answered.
  *
- * @param known as read from the text, with the user's answers
+ * @param known the impact as read from the text, with the user's answers
  */
 record MeasuredImpact(AlignedMetrics metrics, Impact known) {
 

@@ -91,7 +91,7 @@ record Mention(PhraseRule rule, Clause clause, BitSet matched, Optional<String> 
         || (clause.word(index).matches("stops|stopped") && !clause.word(index + 1).endsWith("ing"));
   }
 
-  /** As in "replication lag is zero". */
+  /** Whether a clause ends with a zero, as in "replication lag is zero". */
   private static boolean isZero(Clause clause) {
     return clause.tokens().get(clause.tokens().size() - 1).value().matches("0(%|m?s)?");
   }

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  */
 final class NamedSystems {
 
-  /** In the order of the first mention, which breaks ties. */
+  /** The mentions of each system, in the order of the first mention, which breaks ties. */
   private final Map<String, Integer> mentions = new LinkedHashMap<>();
 
   /** The system that stands in for each product that is not simulated. */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * The clauses of a row's text and the rules that match them.
  *
- * @param mentions for each clause that has any, its matches in order of precedence
+ * @param mentions the matches of each clause that has any, in order of precedence
  */
 record ParsedRow(List<Clause> clauses, List<List<Mention>> mentions) {
 

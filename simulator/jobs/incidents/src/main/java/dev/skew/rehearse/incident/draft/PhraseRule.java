@@ -65,7 +65,7 @@ record PhraseRule(
     return topic.equals("reboot");
   }
 
-  /** Of a machine or of its server. */
+  /** Whether it restarts a machine or its server. */
   boolean isRestart() {
     return isReboot() || topic.equals("restart");
   }

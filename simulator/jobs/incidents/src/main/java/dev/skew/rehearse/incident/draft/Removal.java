@@ -9,7 +9,7 @@ enum Removal {
   /** A repair only if its object has a fault or is replaced, as in "db-1 is terminated". */
   OF_ANYTHING,
 
-  /** As in "terminated the crashed instance". */
+  /** The removal of something broken, as in "terminated the crashed instance". */
   OF_BROKEN;
 
   static Removal of(Mention mention) {

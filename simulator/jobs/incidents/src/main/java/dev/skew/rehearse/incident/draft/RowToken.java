@@ -5,7 +5,7 @@ import dev.skew.rehearse.incident.impact.PhraseMatcher;
 /**
  * A word of a row.
  *
- * @param text in lower case, or an upper-case class such as {@link #HOST}
+ * @param text the text, in lower case, or an upper-case class such as {@link #HOST}
  * @param value the host name or the normalized quantity of a class; otherwise the word
  */
 record RowToken(String text, String value) implements PhraseMatcher.Token {

@@ -56,7 +56,7 @@ final class ScenarioText {
   /**
    * The text of a scenario.
    *
-   * @param timeline for each entry of its timeline, the draft's entry that it runs, if any
+   * @param timeline the draft's entry that each entry of its timeline runs, if any
    */
   record Written(String yaml, List<Optional<DraftEntry>> timeline) {}
 
@@ -246,7 +246,7 @@ final class ScenarioText {
             .replace("${afterFirstMinute}", afterFirstMinute(until.minus(at))));
   }
 
-  /** Empty if only its command suggests one. */
+  /** Returns empty if only its command suggests one. */
   private Optional<StepRole> roleOf(DraftEntry entry) {
     if (!entry.isOfImpact()) {
       return Optional.empty();

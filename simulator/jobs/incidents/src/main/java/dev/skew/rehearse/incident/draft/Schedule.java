@@ -21,7 +21,10 @@ final class Schedule {
 
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-  /** For a fault whose start and end have the same timestamp, which is usually a whole minute. */
+  /**
+   * The duration of a fault whose start and end have the same timestamp, which is usually a whole
+   * minute.
+   */
   static final Duration SHORTEST_FAULT = Duration.ofSeconds(30);
 
   /** The topics of the actions that only a running server accepts. */
@@ -32,7 +35,10 @@ final class Schedule {
 
   private Schedule() {}
 
-  /** In row order. An {@code end} of an entry that is absent or cannot end has no effect. */
+  /**
+   * The entries, in row order. An {@code end} of an entry that is absent or cannot end has no
+   * effect.
+   */
   static List<DraftEntry> entries(List<Row> rows, List<RowDecision> decisions) {
     Map<String, DraftEntry> entries = new LinkedHashMap<>();
     for (int row = 0; row < rows.size(); row++) {

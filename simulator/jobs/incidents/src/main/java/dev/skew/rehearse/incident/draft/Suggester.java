@@ -276,7 +276,10 @@ final class Suggester {
     }
   }
 
-  /** As in "db-2 takes over, with db-3 unreachable", if an earlier fault explains the takeover. */
+  /**
+   * Whether a clause is the background of a takeover that an earlier fault explains, as in "db-2
+   * takes over, with db-3 unreachable".
+   */
   private boolean isBackgroundOfTakeover(Clause clause) {
     List<Clause> upToIt = parsed().clauses().subList(0, parsed().clauses().indexOf(clause) + 1);
     return upToIt.stream().anyMatch(each -> each.says("winner"))

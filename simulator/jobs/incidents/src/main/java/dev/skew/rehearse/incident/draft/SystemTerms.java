@@ -42,7 +42,7 @@ record SystemTerms(String role, Map<SystemTerms.Setting, List<String>> settings)
     return Vocabulary.STANDARD.systems();
   }
 
-  /** Without settings if the group is a service. */
+  /** The terms of a group, which have no settings if it is a service. */
   static SystemTerms of(String group) {
     return find(each -> each.role.equals(group)).orElse(new SystemTerms(group, Map.of()));
   }
@@ -51,7 +51,7 @@ record SystemTerms(String role, Map<SystemTerms.Setting, List<String>> settings)
     return all().stream().filter(test).findFirst();
   }
 
-  /** As {@link #find}, but the words for any database count too. */
+  /** Finds terms as {@link #find} does, but the words for any database count too. */
   static Optional<SystemTerms> findOrDatabase(Predicate<SystemTerms> test) {
     return find(test).or(() -> Optional.of(Vocabulary.STANDARD.database()).filter(test));
   }

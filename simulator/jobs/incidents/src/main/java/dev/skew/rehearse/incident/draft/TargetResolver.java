@@ -54,8 +54,8 @@ final class TargetResolver {
   }
 
   /**
-   * Empty unless the clause is about a system of the inventory that fits the rule. A change of the
-   * clients matters only after a fault.
+   * Returns empty unless the clause is about a system of the inventory that fits the rule. A change
+   * of the clients matters only after a fault.
    */
   Optional<ClauseTarget> of(Mention mention, ParsedRow parsed) {
     Clause clause = mention.clause();
@@ -86,7 +86,7 @@ final class TargetResolver {
         && (rule.scope() == Scope.REPLICA || clause.says("replica") || clause.has("replicas"));
   }
 
-  /** For a clause without hosts, given those elsewhere in its row. */
+  /** Resolves a clause without hosts, given the hosts elsewhere in its row. */
   private Optional<ClauseTarget> within(String group, Mention mention, List<String> nearHosts) {
     List<String> hosts =
         nearHosts.stream()
@@ -174,7 +174,10 @@ final class TargetResolver {
     return Optional.empty();
   }
 
-  /** As in "all nodes" or "2 of the 5 members"; 0 if it gives no number. */
+  /**
+   * The number of nodes that a clause names, as in "all nodes" or "2 of the 5 members"; 0 if it
+   * gives no number.
+   */
   private static int count(Clause clause, int size) {
     if (clause.says("all") && (clause.says("plural") || !clause.has("all"))) {
       return size;
@@ -236,8 +239,8 @@ final class TargetResolver {
   }
 
   /**
-   * For a clause that names no data store: the group of the hosts in its row, that of the latest
-   * fault, or the subject of the document.
+   * The group for a clause that names no data store: that of the hosts in its row, that of the
+   * latest fault, or the subject of the document.
    */
   private Optional<String> groupFromContext(Mention mention, List<String> nearHosts) {
     if (!nearHosts.isEmpty()) {
@@ -277,7 +280,10 @@ final class TargetResolver {
     return mention.matched().stream().anyMatch(index -> isOther("service", mention, index));
   }
 
-  /** As in "the web server", "the cache primary" and "the upload service". */
+  /**
+   * Whether a noun means something else, as in "the web server", "the cache primary" and "the
+   * upload service".
+   */
   private static boolean isOther(String noun, Mention mention, int index) {
     String before = mention.clause().word(index - 1);
     return index > 0
@@ -289,7 +295,10 @@ final class TargetResolver {
         && HostNames.systemOf(before).isEmpty();
   }
 
-  /** As in "the database proxy", or in a client that "loses connectivity to the database". */
+  /**
+   * Whether a system is named only as a neighbor, as in "the database proxy", or in a client that
+   * "loses connectivity to the database".
+   */
   private static boolean isNeighbor(Mention mention, int index) {
     Clause clause = mention.clause();
     int preposition = index - (clause.word(index - 1).equals("the") ? 2 : 1);

@@ -47,7 +47,7 @@ final class WordOverlap {
         .forEach(stem -> faultsWith.merge(stem, 1, Integer::sum));
   }
 
-  /** From the best score; faults with equal scores keep their order. */
+  /** The faults, best score first; those with equal scores keep their order. */
   List<Mechanism> ranked() {
     record Scored(Mechanism fault, double score) {}
     return faults.stream()

@@ -41,7 +41,7 @@ final class Words {
     return find(List.of(RowToken.of(word))).containsKey(name);
   }
 
-  /** For lookups only: the order is unspecified. */
+  /** The words of a text, for lookups only: their order is unspecified. */
   static Set<String> of(String spaced) {
     return Set.copyOf(List.of(spaced.strip().split("\\s+")));
   }

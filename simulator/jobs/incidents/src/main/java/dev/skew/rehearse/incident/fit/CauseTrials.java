@@ -39,7 +39,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
   /** The error of a worse {@link Result}, which outweighs the usual errors of size and time. */
   private static final int RESULT_WEIGHT = 100;
 
-  /** From the best. */
+  /** The results, best first. */
   private static final List<Result> ORDER =
       List.of(Result.MATCHES, Result.UNCHECKED, Result.DIFFERS, Result.NOT_REPRODUCED);
 
@@ -125,7 +125,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
     return Optional.of(Duration.ofSeconds(Math.max(0, moved.toSeconds())));
   }
 
-  /** Empty if the scenario cannot run a cause or a size that the user did not give. */
+  /** Returns empty if the scenario cannot run a cause or a size that the user did not give. */
   private Optional<Run> tried(CauseChain chain, Purpose purpose) {
     Drafts drafts;
     try {

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * Compares a recorded signal with a simulated one that was sampled at the same times.
  *
- * @param excess of the recorded over the simulated value, at the times that both have
+ * @param excess the excess of the recorded over the simulated value, at the times that both have
  */
 record SignalComparison(Signal signal, Curve simulated, Curve excess) {
   /** A difference is lasting if it exceeds this fraction of the scale for this many scrapes. */

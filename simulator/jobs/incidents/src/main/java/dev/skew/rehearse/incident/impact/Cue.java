@@ -97,7 +97,7 @@ enum Cue implements Keyword {
   static final Set<Cue> FIGURES = EnumSet.of(FAILED_SHARE, SUCCESS_SHARE, LATENCY);
   static final Set<Cue> RELIEF = EnumSet.of(ENDS, MITIGATED, RECOVERED, CLOSED);
 
-  /** From the most specific. Each has the name of an {@link Ending}. */
+  /** The cues of a repair, most specific first. Each has the name of an {@link Ending}. */
   static final Set<Cue> REPAIRS = EnumSet.range(ITSELF, FIX);
 
   private static final Set<Cue> UNCONDITIONAL =

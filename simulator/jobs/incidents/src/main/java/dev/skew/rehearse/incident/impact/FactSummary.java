@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 /**
  * A fact as a user sees it.
  *
- * @param value in a form that {@link ImpactAnswers} accepts; empty if it is missing
+ * @param value the value, in a form that {@link ImpactAnswers} accepts; empty if it is missing
  */
 public record FactSummary(
     Topic topic, String value, Status status, String place, String sentence, String doubt) {
@@ -23,7 +23,7 @@ public record FactSummary(
     CONFIRMED
   }
 
-  /** One for each topic. */
+  /** One summary for each topic. */
   public static List<FactSummary> of(Impact impact, Timeline timeline) {
     return Stream.of(Topic.values()).map(topic -> of(topic, impact, timeline)).toList();
   }

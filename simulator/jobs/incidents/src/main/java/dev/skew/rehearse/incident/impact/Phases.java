@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /**
  * How the size of an impact changed.
  *
- * @param shares of failed requests, by the offset in nanoseconds from which each holds
+ * @param shares the shares of failed requests, by the offset in nanoseconds from which each holds
  */
 public record Phases(NavigableMap<Long, Double> shares) {
 

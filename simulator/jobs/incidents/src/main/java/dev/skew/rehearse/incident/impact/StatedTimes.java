@@ -154,7 +154,7 @@ final class StatedTimes {
                 match.cue() == Cue.SYMPTOM && sentence.has(Cue.ONSET) ? Cue.BEGINS : match.cue());
   }
 
-  /** In characters; another clause counts as far away. */
+  /** The distance in characters; another clause counts as far away. */
   private static int distance(Sentence sentence, Match match, Written time) {
     int index = Math.min(match.value().index(), sentence.text().length());
     String between =

@@ -11,7 +11,7 @@ import java.util.Map;
 /**
  * Prints JSON as jq does.
  *
- * @param indent of one level; empty for one line
+ * @param indent the indent of one level; empty for one line
  */
 record JsonText(String indent, boolean sortsKeys, boolean isAscii) {
 

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param command such as {@code member add}
  * @param operands the operands after the command name
  * @param endpoints such as {@code http://etcd-0:2379}
- * @param timeout per request
+ * @param timeout the timeout per request
  */
 record EtcdClient(
     EtcdCluster cluster,
@@ -127,7 +127,7 @@ record EtcdClient(
     return await(() -> tryQuorum(request));
   }
 
-  /** The same for a write, which a leader that has lost its quorum still appends to its log. */
+  /** Runs a write, which a leader that has lost its quorum still appends to its log. */
   Turn withProposer(BiFunction<EtcdServer, EtcdServer, Turn> request) {
     Supplier<Optional<Turn>> toIsolatedLeader =
         () ->
@@ -191,7 +191,7 @@ record EtcdClient(
     return Turn.fail(1, rpcWarning(error) + "Error: " + error);
   }
 
-  /** Like {@link #rejected}, but also counts the error in the member's gRPC metrics. */
+  /** Returns {@link #rejected}, and counts the error in the member's gRPC metrics. */
   Turn rejectedBy(EtcdServer member, String error) {
     return FailedCalls.count(member, command, error, Duration.ZERO, rejected(error));
   }
@@ -350,7 +350,6 @@ record EtcdClient(
         .formatted(Dates.iso(atNanos / SimTime.MILLISECOND), target, error);
   }
 
-  /** Returns the output after the given number of timeouts. */
   Turn afterTimeouts(int timeouts, ShellAnswer answer) {
     return timeouts == 0
         ? Turn.done(answer)

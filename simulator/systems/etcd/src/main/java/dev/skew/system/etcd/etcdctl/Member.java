@@ -5,7 +5,7 @@ import dev.skew.world.topology.NodeId;
 /**
  * An entry of the member list.
  *
- * @param id as {@code uint64}
+ * @param id the ID, as {@code uint64}
  * @param isStarted false until the member has published its name and client URL
  */
 record Member(long id, NodeId node, boolean isLearner, boolean isStarted, String scheme) {

@@ -7,11 +7,11 @@ import java.util.stream.Stream;
  * A member's response to the status call of the maintenance API.
  *
  * @param endpoint the endpoint that was queried
- * @param id of the member, as {@code uint64}
+ * @param id the ID of the member, as {@code uint64}
  * @param leader the leader known to the member, or 0 for none
- * @param raftTerm of the last applied entry
- * @param raftIndex of the last entry known to be committed
- * @param alarms as etcdctl prints them
+ * @param raftTerm the term of the last applied entry
+ * @param raftIndex the index of the last entry known to be committed
+ * @param alarms the alarms, as etcdctl prints them
  */
 record MemberStatus(
     String endpoint,

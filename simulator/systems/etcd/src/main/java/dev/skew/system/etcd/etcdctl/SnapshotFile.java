@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * The {@code snapshot status} of a saved database.
  *
  * @param keys counts every version that has not been compacted
- * @param savedNanos since the epoch
+ * @param savedNanos the time of saving, since the epoch
  */
 public record SnapshotFile(long hash, long revision, long keys, long bytes, long savedNanos) {
 

@@ -87,7 +87,6 @@ final class Bench implements AutoCloseable {
     return cluster.queue().nowNanos();
   }
 
-  /** The driver's random source. */
   RandomSource random() {
     return random;
   }
@@ -229,7 +228,7 @@ final class Bench implements AutoCloseable {
    *
    * @param status {@code ok}, {@code client-timeout}, {@code ConnectionRefusedError}, or the
    *     gateway's status code and the server's error
-   * @param value of the key that was read; null if it does not exist
+   * @param value the value of the key that was read; null if it does not exist
    * @param startNanos when the client sent the request
    */
   record Reply(String status, @Nullable String value, long startNanos, long endNanos) {
@@ -247,7 +246,7 @@ final class Bench implements AutoCloseable {
    * A response of the status API.
    *
    * @param leader the leader known to the member, or -1
-   * @param term of the last applied entry
+   * @param term the term of the last applied entry
    * @param raftTerm the member's actual term, which no API exposes
    * @param hasKey reads the member's store directly, without a request
    */

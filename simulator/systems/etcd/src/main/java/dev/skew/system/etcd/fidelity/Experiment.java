@@ -112,7 +112,7 @@ public sealed interface Experiment {
   /**
    * Leases are granted sequentially and left to expire.
    *
-   * @param crashAfterMillis from the first grant to the leader's crash; 0 for no crash
+   * @param crashAfterMillis the time from the first grant to the leader's crash; 0 for no crash
    */
   record Leases(
       Recorded recorded,
@@ -131,7 +131,7 @@ public sealed interface Experiment {
    *
    * @param mode crash or isolate
    * @param fromSeconds the writer's start, relative to the fault
-   * @param recoverAfterSeconds from the fault to the restart or heal
+   * @param recoverAfterSeconds the time from the fault to the restart or heal
    * @param toSeconds the writer's end, relative to the fault
    */
   record WriterTimeline(
@@ -149,7 +149,7 @@ public sealed interface Experiment {
    * @param operation put, lin_read or serial_read
    * @param target leader, follower, fast_follower or slow_follower
    * @param intervalMillis the request interval; 0 for back-to-back requests
-   * @param loadAverage of the host at that time
+   * @param loadAverage the load average of the host at that time
    */
   record Block(
       String operation, String target, int requests, double intervalMillis, double loadAverage) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 /**
  * The scenario file of a recorded experiment.
  *
- * @param loadAverage of the host during the recording
+ * @param loadAverage the load average of the host during the recording
  */
 record ExperimentScenario(
     Cluster cluster, Profile machines, double loadAverage, Optional<SlowLinks> slowLinks) {

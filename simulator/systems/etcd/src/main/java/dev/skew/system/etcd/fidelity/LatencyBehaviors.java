@@ -83,7 +83,7 @@ record LatencyBehaviors(Evidence evidence) {
     return median(values) - delays;
   }
 
-  /** Also true if nothing was measured. */
+  /** Whether an overhead is positive and below the maximum, or was not measured. */
   private static boolean isWithin(double overhead, double max) {
     return Double.isNaN(overhead) || (overhead > 0 && overhead < max);
   }

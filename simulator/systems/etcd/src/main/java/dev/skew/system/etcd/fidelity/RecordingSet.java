@@ -54,7 +54,6 @@ public record RecordingSet(List<Experiment> experiments) {
     return parse(texts, problems);
   }
 
-  /** The built-in recordings. */
   public static RecordingSet builtIn() {
     Map<String, String> texts = new LinkedHashMap<>();
     RecordingFile.names().forEach(name -> texts.put(name, unzip("recordings/" + name + ".gz")));

@@ -9,7 +9,7 @@ public final class Series {
 
   /**
    * @param metric its name in the recordings
-   * @param values in order of measurement
+   * @param values the values, in order of measurement
    */
   Series(String metric, Unit unit, double[] values) {
     this.metric = metric;

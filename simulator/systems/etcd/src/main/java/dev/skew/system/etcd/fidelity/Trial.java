@@ -120,7 +120,6 @@ abstract class Trial {
     return Objects.requireNonNull(result[0], "a request ends with a reply or its timeout");
   }
 
-  /** A random follower of the given leader. */
   int randomFollower(int leader) {
     int choice = bench.random().nextInt(bench.members() - 1);
     return choice < leader ? choice : choice + 1;

@@ -9,7 +9,7 @@ import dev.skew.world.raft.RaftMessage;
  * A Raft message with the IDs of its cluster, sender and recipient, which messages between a
  * scenario's initial members omit.
  *
- * @param toGeneration of the member that the sender expects at the address
+ * @param toGeneration the generation of the member that the sender expects at the address
  */
 record ClusterMessage(Identity from, int toGeneration, RaftMessage message) implements WireMessage {
 

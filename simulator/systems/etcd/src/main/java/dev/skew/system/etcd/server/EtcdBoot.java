@@ -6,7 +6,7 @@ import dev.skew.kernel.RandomSource;
  * The inputs with which a member boots.
  *
  * @param wal the contents of its disk
- * @param random for election timeouts; one stream for all incarnations
+ * @param random the source of randomness for election timeouts; one stream for all incarnations
  * @param incarnation the number of earlier boots, which keeps request IDs unique
  * @param voter its Byzantine voting behavior, shared by all incarnations
  * @param certificates the certificates of the whole cluster

@@ -21,7 +21,7 @@ public final class EtcdEntries {
     return payload instanceof EtcdCommand.Kv kv ? kv.operation() : null;
   }
 
-  /** The same, or an operator's deletion of one key. */
+  /** The client's write in a log entry, or an operator's deletion of one key. */
   public static Optional<Operation> writeOf(Payload payload) {
     return payload instanceof EtcdCommand.DeleteRange delete && delete.range().end().isEmpty()
         ? Optional.of(new Operation.Delete(delete.range().from()))

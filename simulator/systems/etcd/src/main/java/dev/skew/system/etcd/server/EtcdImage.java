@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param store must not be modified
  * @param leaseTtls nanoseconds by lease ID
- * @param sizeBytes of the database file, including its free pages
+ * @param sizeBytes the size of the database file, including its free pages
  */
 public record EtcdImage(KvStore store, Map<Long, Long> leaseTtls, long sizeBytes)
     implements Snapshot.Image {

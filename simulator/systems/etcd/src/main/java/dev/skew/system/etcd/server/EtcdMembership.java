@@ -129,7 +129,6 @@ final class EtcdMembership {
     return pending.removeIf(each -> each.request() == request);
   }
 
-  /** Whether a node has been removed. */
   boolean isRemoved(NodeId node) {
     return removed.contains(node);
   }

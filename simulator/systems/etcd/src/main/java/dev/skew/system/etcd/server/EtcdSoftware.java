@@ -33,7 +33,7 @@ public final class EtcdSoftware implements ServerSoftware {
 
   /**
    * @param wal the initial disk contents, to which {@code disk} writes
-   * @param random for election timeouts; one stream for all incarnations
+   * @param random the source of randomness for election timeouts; one stream for all incarnations
    * @param startup runs before the process opens its data, and returns any fatal error
    */
   public EtcdSoftware(

@@ -44,7 +44,7 @@ final class Lessor {
   /**
    * Creates a lessor without leases.
    *
-   * @param electionTicks of one heartbeat interval each
+   * @param electionTicks the election timeout, in ticks of one heartbeat interval each
    * @param tickNanos the heartbeat interval
    */
   Lessor(int electionTicks, long tickNanos) {

@@ -59,7 +59,6 @@ final class PendingRequests {
     return requests.size();
   }
 
-  /** Counts the pending requests that match a predicate. */
   int count(LongPredicate request) {
     int count = 0;
     for (Pending each : requests.values()) {

@@ -24,7 +24,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
    * @param entries replace the existing entries from their first index on
    * @param snapshot replaces all entries up to its index, or the whole log if it conflicts; null
    *     for none
-   * @param keptEntries with a snapshot, the number of entries before its index to retain
+   * @param keptEntries the number of entries to retain before the index of a snapshot
    */
   public record LogRecord(
       @Nullable HardState hardState,
@@ -44,7 +44,7 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
   /**
    * A copy of a disk's contents.
    *
-   * @param identity of the member that it was copied from
+   * @param identity the identity of the member that it was copied from
    */
   public record Backup(
       Identity identity, HardState hardState, Snapshot snapshot, EntryList entries) {
@@ -86,7 +86,6 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
       return generation;
     }
 
-    /** Index of the last entry. */
     public long lastIndex() {
       return entries.isEmpty() ? snapshot.index() : entries.last().index();
     }
@@ -139,7 +138,6 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
     return version;
   }
 
-  /** The term of the last entry. */
   public long lastTerm() {
     return entries.isEmpty() ? snapshot.term() : entries.get(entries.size() - 1).term();
   }

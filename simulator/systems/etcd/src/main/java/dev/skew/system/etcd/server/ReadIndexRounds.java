@@ -22,7 +22,6 @@ final class ReadIndexRounds<R> {
   private long round;
   private boolean open;
 
-  /** Adds a reader to the next round. */
   void add(R reader) {
     waiting.add(reader);
   }

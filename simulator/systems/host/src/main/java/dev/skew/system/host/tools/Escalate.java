@@ -96,7 +96,10 @@ record Escalate(Hosts hosts) {
             + "; expected network, datacenter, application, vendor or status");
   }
 
-  /** Empty if the ticket is about nodes. A service is also accepted in place of a node. */
+  /**
+   * Returns an empty string if the ticket is about nodes. A service is also accepted in place of a
+   * node.
+   */
   private String service(Team team, Arguments args) throws OptionException {
     List<String> known = hosts.premises().services();
     List<String> nodes = args.has("-n") ? Text.list(args, "-n") : List.of();

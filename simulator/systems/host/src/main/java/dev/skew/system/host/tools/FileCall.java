@@ -57,7 +57,7 @@ record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
         });
   }
 
-  /** Empty on the bastion. */
+  /** Returns empty on the bastion. */
   Optional<OperatingSystem> os() {
     return Optional.ofNullable(call.host()).map(hosts.premises()::operatingSystem);
   }

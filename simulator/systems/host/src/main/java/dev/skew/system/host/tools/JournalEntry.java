@@ -131,7 +131,6 @@ record JournalEntry(Origin source, String unit, String identifier, int pid, Stri
             .map(message -> new JournalEntry(source, server, server, serverPid, message));
   }
 
-  /** The syslog priority. */
   int priority() {
     return switch (source.level()) {
       case ERROR -> 3;
@@ -145,7 +144,7 @@ record JournalEntry(Origin source, String unit, String identifier, int pid, Stri
     return source.writtenNanos();
   }
 
-  /** In the format {@code short}. */
+  /** The entry in the format {@code short}. */
   String line() {
     return line(Dates.format(writtenNanos(), "%b %d %T"));
   }

@@ -88,7 +88,7 @@ record Node(Hosts hosts, NodeId id, Call call) {
     return dateNanos() - uptimeNanos() + SimTime.SECOND / 2;
   }
 
-  /** False in model 1, where every network repair heals every network fault. */
+  /** Returns false in model 1, where every network repair heals every network fault. */
   boolean hasCauses() {
     return hosts.premises().hostSettings().causes();
   }

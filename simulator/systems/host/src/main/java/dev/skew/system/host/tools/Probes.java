@@ -175,7 +175,9 @@ final class Probes {
                     stats.getMin(), stats.getAverage(), stats.getMax(), series.deviation()));
   }
 
-  /** With as many digits as iputils gives: three below a millisecond, fewer above. */
+  /**
+   * Formats a time with as many digits as iputils gives: three below a millisecond, fewer above.
+   */
   private static String milliseconds(long nanos) {
     double value = (double) nanos / SimTime.MILLISECOND;
     return String.format(Locale.ROOT, threeDigitFormat(value), value);

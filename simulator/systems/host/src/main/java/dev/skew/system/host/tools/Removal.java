@@ -37,8 +37,8 @@ final class Removal {
   private final Optional<ServerData> wiped;
 
   /**
-   * @param operands as typed; they need not exist
-   * @param verb in the past tense, such as {@code deleted}
+   * @param operands the operands, as typed; they need not exist
+   * @param verb the verb, in the past tense, such as {@code deleted}
    */
   Removal(FileCall tool, List<String> operands, String verb) {
     this.tool = tool;

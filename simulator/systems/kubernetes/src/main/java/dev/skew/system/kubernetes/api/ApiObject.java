@@ -91,7 +91,7 @@ public abstract class ApiObject<S> {
     return generation;
   }
 
-  /** Negative for the objects that are older than the run. */
+  /** Returns a negative number for the objects that are older than the run. */
   public final long createdNanos() {
     return createdNanos;
   }

@@ -51,7 +51,7 @@ public record Constraints(
   /**
    * Keeps a pod away from others of its namespace.
    *
-   * @param weight from 1 to 100 for a preference; 0 for a requirement
+   * @param weight the weight, from 1 to 100 for a preference; 0 for a requirement
    */
   public record AntiAffinity(Selector pods, String topologyKey, int weight) {
     static AntiAffinity read(Fields term, int weight) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param requests an omitted request equals its limit
  * @param ports the numbers, by name or else by number
- * @param variables in the order in which they apply
+ * @param variables the variables, in the order in which they apply
  * @param preStopNanos how long its {@code preStop} hook sleeps
  */
 public record Container(
@@ -35,7 +35,7 @@ public record Container(
   /**
    * One environment variable, or all keys of a source.
    *
-   * @param name for all keys of a source, their prefix
+   * @param name the variable's name, or the prefix for all keys of a source
    * @param value the value itself; with a source, the key, or empty for all keys
    */
   public record Variable(String name, String value, Optional<Reference> source) {}
@@ -136,7 +136,10 @@ public record Container(
     return ports.getOrDefault(port, port);
   }
 
-  /** The same as a number; empty for a name that it does not declare. */
+  /**
+   * The number of a port that is given by name or by number; empty for a name that it does not
+   * declare.
+   */
   public Optional<Integer> findPort(String port) {
     return Optional.of(portNumber(port))
         .filter(each -> each.matches("[0-9]{1,5}"))
@@ -169,7 +172,6 @@ public record Container(
     return end == image.length() ? "latest" : image.substring(end + 1);
   }
 
-  /** The image with another tag. */
   public String imageWithTag(String other) {
     return image.substring(0, image.lastIndexOf('/') + 1) + program() + ":" + other;
   }

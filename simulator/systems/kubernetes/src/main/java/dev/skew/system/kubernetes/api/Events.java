@@ -59,7 +59,7 @@ public final class Events {
     return store.nowNanos() - entry.lastNanos() >= TTL_NANOS;
   }
 
-  /** In the order of their last occurrence. */
+  /** The unexpired events, in the order of their last occurrence. */
   public List<Entry> list() {
     return entries.values().stream().filter(each -> !isExpired(each)).toList();
   }

@@ -14,7 +14,7 @@ public final class Node extends ApiObject<Node.Spec> {
   /**
    * What operators have set.
    *
-   * @param taints without those that follow from its state
+   * @param taints the taints, without those that follow from its state
    */
   public record Spec(boolean isUnschedulable, List<Taint> taints) {}
 

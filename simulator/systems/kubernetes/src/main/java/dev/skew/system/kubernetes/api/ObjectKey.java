@@ -32,7 +32,7 @@ public record ObjectKey(ObjectKind kind, String namespace, String name)
     return ORDER.compare(this, other);
   }
 
-  /** As in {@code deployment/web}. */
+  /** The kind and name, as in {@code deployment/web}. */
   @Override
   public String toString() {
     return kind.singular() + "/" + name;

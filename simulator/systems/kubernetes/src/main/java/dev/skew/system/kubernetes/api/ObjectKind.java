@@ -57,12 +57,12 @@ public enum ObjectKind {
     return Stream.of(values()).map(ObjectKind::title).toList();
   }
 
-  /** As in the field {@code kind}. */
+  /** Its name, as in the field {@code kind}. */
   public String title() {
     return title;
   }
 
-  /** Empty if it has none. */
+  /** Returns an empty string if it has none. */
   public String shortName() {
     return shortName;
   }
@@ -71,7 +71,7 @@ public enum ObjectKind {
     return title.toLowerCase(Locale.ROOT);
   }
 
-  /** As in the errors of the API server: {@code deployments.apps}. */
+  /** Its name, as in the errors of the API server: {@code deployments.apps}. */
   public String resource() {
     return singular() + "s" + (group.isEmpty() ? "" : "." + group);
   }

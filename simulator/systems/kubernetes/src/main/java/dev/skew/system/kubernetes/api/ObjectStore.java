@@ -160,7 +160,6 @@ public final class ObjectStore {
     return object;
   }
 
-  /** Assigns a pod to a node. */
   public void bind(Pod pod, String node) {
     pod.setNode(node);
     pod.setCondition(Pod.SCHEDULED, true, "", "");

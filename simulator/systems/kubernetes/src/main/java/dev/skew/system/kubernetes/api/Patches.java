@@ -23,12 +23,17 @@ public final class Patches {
     return apply(null, target, patch);
   }
 
-  /** The same, but lists such as containers and variables are merged by a key of their items. */
+  /**
+   * A strategic merge patch, in which lists such as containers and variables are merged by a key of
+   * their items.
+   */
   public static Object strategic(ObjectKind kind, Object target, Object patch) {
     return apply(Schema.of(kind), target, patch);
   }
 
-  /** The same for a patch that a client has computed, which can also order lists and drop keys. */
+  /**
+   * A strategic merge patch that a client has computed, which can also order lists and drop keys.
+   */
   public static Object computed(ObjectKind kind, Object target, Object patch) {
     return arranged(Schema.of(kind), strategic(kind, target, withoutArrangement(patch)), patch);
   }

@@ -54,7 +54,7 @@ public final class Quantity {
     return millis % 1000 == 0 ? Long.toString(millis / 1000) : millis + "m";
   }
 
-  /** With the largest suffix that loses nothing. */
+  /** Formats bytes with the largest suffix that loses nothing. */
   public static String bytes(long bytes) {
     int base =
         bytes % 1024 == 0 && (bytes % (1 << 20) == 0 || bytes % 1_000_000 != 0) ? 1024 : 1000;

@@ -19,7 +19,7 @@ public final class Revisions {
 
   private Revisions() {}
 
-  /** By number. */
+  /** The revisions of a workload, by number. */
   public static NavigableMap<Integer, Revision> of(ApiObject<?> workload) {
     NavigableMap<Integer, Revision> all = new TreeMap<>();
     for (ReplicaSet each : workload.dependents(ReplicaSet.class)) {

@@ -8,7 +8,7 @@ public final class Service extends ApiObject<Service.Spec> {
   /**
    * The pods and ports that receive its traffic.
    *
-   * @param selector without requirements, it selects no pod
+   * @param selector the selector, which selects no pod if it has no requirements
    */
   public record Spec(Selector selector, List<Port> ports) {}
 

@@ -92,7 +92,7 @@ public abstract class KubernetesCluster extends Deployment implements Placement 
     return services.credentials();
   }
 
-  /** In the order of the topology. */
+  /** The kubelets, in the order of the topology. */
   public final Collection<Kubelet> kubelets() {
     return Collections.unmodifiableCollection(kubelets.values());
   }

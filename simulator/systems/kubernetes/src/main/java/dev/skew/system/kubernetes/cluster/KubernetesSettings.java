@@ -22,7 +22,7 @@ import java.util.Optional;
  * The section {@code kubernetes} of a scenario.
  *
  * @param namespace the namespace of the objects that name none
- * @param maxPods per node
+ * @param maxPods the most pods per node
  * @param objects what the run starts with, in an order in which it can be created
  * @param containers the containers of all workloads and pods among the objects
  */

@@ -68,7 +68,7 @@ final class Rollout {
         && old.stream().flatMap(each -> each.pods().stream()).allMatch(Pod::hasEnded);
   }
 
-  /** As many as the surge allows. */
+  /** The replicas of the new set: as many as the surge allows. */
   private int replicasOfNew(int present) {
     int room = deployment.replicas() + deployment.maxSurge() - replicas(deployment.replicaSets());
     return Math.min(deployment.replicas(), present + Math.max(0, room));

@@ -242,7 +242,7 @@ public sealed interface KubeAction extends Fault {
   /**
    * Deletes an object and those that it owns.
    *
-   * @param graceSeconds for a pod; empty for those of its specification
+   * @param graceSeconds the grace period for a pod; empty for those of its specification
    */
   record Delete(ObjectKey object, OptionalInt graceSeconds) implements KubeAction {
 

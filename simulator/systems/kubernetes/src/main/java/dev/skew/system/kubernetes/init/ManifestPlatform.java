@@ -131,7 +131,7 @@ public final class ManifestPlatform implements Platform {
             given, autoscaler.map(each -> count(each.value().at("spec", "minReplicas"))).orElse(1));
   }
 
-  /** At the maximum of its autoscaler, during a rollout. */
+  /** The replicas of a workload at the maximum of its autoscaler, during a rollout. */
   private static int mostReplicas(Source workload, Optional<Source> autoscaler) {
     int most =
         Math.max(

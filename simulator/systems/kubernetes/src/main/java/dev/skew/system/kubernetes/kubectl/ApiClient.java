@@ -113,7 +113,7 @@ record ApiClient(Request request, KubernetesCluster cluster) {
   /**
    * Changes a manifest. Nothing is recorded if it stays the same.
    *
-   * @param verb for the message, such as {@code scaled}
+   * @param verb the verb for the message, such as {@code scaled}
    * @param unchangedVerb empty to print nothing in that case
    */
   Turn write(KubeAction.Write action, String verb, String unchangedVerb) {

@@ -63,7 +63,7 @@ public record FieldDoc(
         kind.title(), Shape.SINGLE, kind.title(), explanation(kind.title()), structure);
   }
 
-  /** In alphabetical order. */
+  /** The fields, in alphabetical order. */
   public List<FieldDoc> fields() {
     if (structure == null) {
       return List.of();

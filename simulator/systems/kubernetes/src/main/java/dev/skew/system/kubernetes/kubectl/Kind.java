@@ -104,7 +104,7 @@ public enum Kind {
             + Suggestions.hint(name, known.stream().map(Kind::plural).toList()));
   }
 
-  /** Empty if its objects are derived from others. */
+  /** Returns empty if its objects are derived from others. */
   public Optional<ObjectKind> stored() {
     return ObjectKind.titled(title);
   }
@@ -113,7 +113,7 @@ public enum Kind {
     return title;
   }
 
-  /** Empty if it has none. */
+  /** Returns an empty string if it has none. */
   public String shortName() {
     return shortName;
   }
@@ -132,17 +132,17 @@ public enum Kind {
     return singular().replaceFirst("y$", "ie") + ending;
   }
 
-  /** As in {@code deployment.apps/web}. */
+  /** Its name with its group, as in {@code deployment.apps/web}. */
   public String qualified() {
     return singular() + (group().isEmpty() ? "" : "." + group());
   }
 
-  /** As in the errors of the API server. */
+  /** Its plural with its group, as in the errors of the API server. */
   public String resource() {
     return plural() + (group().isEmpty() ? "" : "." + group());
   }
 
-  /** Empty for the core group. */
+  /** Returns an empty string for the core group. */
   public String group() {
     return apiVersion.substring(0, Math.max(0, apiVersion.indexOf('/')));
   }
@@ -164,7 +164,7 @@ public enum Kind {
     return List.of(columns.replaceFirst("\\|.*", "").split(",", -1));
   }
 
-  /** The same, followed by the titles that only {@code -o wide} shows. */
+  /** The titles of all columns, including those that only {@code -o wide} shows. */
   public List<String> wideColumns() {
     return List.of(columns.split("[,|]", -1));
   }

@@ -84,7 +84,7 @@ record MachineChanges(Request request, MachineView machines) {
     return Request.each(request.nodes(words), node -> setCordon(node, "cordon"));
   }
 
-  /** Also brings back the pod that a drain has evicted. */
+  /** Uncordons nodes, and brings back the pod that a drain has evicted. */
   private Turn uncordon(List<String> words) {
     return Request.each(
         request.nodes(words),
@@ -209,7 +209,7 @@ record MachineChanges(Request request, MachineView machines) {
   /**
    * Sets the number of replicas.
    *
-   * @param verb for the success message, such as {@code scaled}
+   * @param verb the verb for the success message, such as {@code scaled}
    */
   private Turn scale(List<String> words, String replicas, String verb) {
     if (!replicas.matches("\\d{1,4}")) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * {@code kubectl rollout} and {@code kubectl set} for machines that appear as pods.
  *
- * @param restarted for each pod, how many processes had ended before this session's latest rolling
+ * @param restarted how many processes of each pod had ended before this session's latest rolling
  *     restart
  */
 record MachineRollouts(Request request, Map<String, String> restarted) {

@@ -17,7 +17,7 @@ public interface ObjectView {
     return Kubectl.view(hosts, new Times(hosts.premises(), clock), Map.of());
   }
 
-  /** The same with the dates of the run. */
+  /** A view with the dates of the run. */
   static ObjectView of(Hosts hosts) {
     return Kubectl.view(hosts, Map.of());
   }
@@ -26,7 +26,6 @@ public interface ObjectView {
 
   String version();
 
-  /** The namespace of the context. */
   String namespace();
 
   List<Kind> kinds();
@@ -49,7 +48,7 @@ public interface ObjectView {
     return hosts().premises().operatingSystem(hosts().named(node.name()).orElseThrow().id());
   }
 
-  /** Empty if its kubelet does not answer. */
+  /** Returns empty if its kubelet does not answer. */
   default Optional<Resources> nodeUsage(Resource node) {
     OperatingSystem host = host(node);
     double cores = Math.min(host.spec().cores(), host.activity().running());

@@ -102,7 +102,7 @@ record PodNetwork(Request request, Origin origin) {
             () -> KubectlException.error("this container runs only " + TOOLS + ", also in sh -c"));
   }
 
-  /** Empty if the command is neither a network tool nor a script. */
+  /** Returns empty if the command is neither a network tool nor a script. */
   Optional<Turn> start(List<String> command, Map<String, String> environment) {
     String program = command.get(0).replaceFirst(".*/", "");
     List<String> words = command.subList(1, command.size());

@@ -148,7 +148,7 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
             .formatted(YamlNodes.shorten(String.join(" ", command)), HINT));
   }
 
-  /** As in cgroup v2, which counts periods only under a limit. */
+  /** The content of a file as in cgroup v2, which counts periods only under a limit. */
   private Optional<String> cgroupFile(String path) {
     Resources limits = process.spec().limits();
     Cgroup cgroup = process.cgroup();

@@ -113,7 +113,7 @@ record Request(ToolSpec.Session session, View view, Call call, Arguments args) {
     return found;
   }
 
-  /** As {@link #find}, but a whole type requires a selector or {@code --all}. */
+  /** Finds objects as {@link #find} does, but a whole type requires a selector or {@code --all}. */
   Found findTargets(List<String> words) {
     if (words.size() == 1
         && !words.get(0).contains("/")
@@ -274,7 +274,7 @@ record Request(ToolSpec.Session session, View view, Call call, Arguments args) {
                 : KubectlException.guard(second).andThen(rest -> Turn.done(done.then(rest))));
   }
 
-  /** The same, and shows the output of the first before the second runs. */
+  /** Runs the second step if the first succeeds, after showing the output of the first. */
   static Turn thenShown(Turn first, Supplier<Turn> second) {
     return first.andThen(
         done ->
@@ -283,7 +283,7 @@ record Request(ToolSpec.Session session, View view, Call call, Arguments args) {
                 : new Turn.Output(done, () -> KubectlException.guard(second)));
   }
 
-  /** As {@link #each}, and shows the output of a step before the next one runs. */
+  /** Runs a step for each item, and shows its output before the next one runs. */
   static <T> Turn eachShown(List<T> items, Function<T, Turn> step) {
     return each(
         items,

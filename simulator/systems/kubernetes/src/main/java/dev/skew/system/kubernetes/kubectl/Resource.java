@@ -83,12 +83,12 @@ public record Resource(Kind kind, String name, Map<String, Object> body, List<St
     return JsonPath.render(template, body);
   }
 
-  /** Empty for a kind that has none. */
+  /** Returns an empty string for a kind that has none. */
   public String namespace() {
     return Objects.toString(Trees.get(body, "metadata", "namespace"), "");
   }
 
-  /** Empty if a simulated cluster does not store objects of its kind. */
+  /** Returns empty if a simulated cluster does not store objects of its kind. */
   public Optional<ObjectKey> key() {
     return kind.stored().map(stored -> new ObjectKey(stored, namespace(), name));
   }
@@ -113,7 +113,7 @@ public record Resource(Kind kind, String name, Map<String, Object> body, List<St
         : labels().entrySet().stream().map(Object::toString).collect(Collectors.joining(separator));
   }
 
-  /** As in {@code deployment.apps/web}. */
+  /** Its kind and name, as in {@code deployment.apps/web}. */
   public String reference() {
     return kind.qualified() + "/" + name;
   }

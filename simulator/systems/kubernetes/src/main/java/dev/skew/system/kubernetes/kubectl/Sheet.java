@@ -56,7 +56,7 @@ final class Sheet {
     return text.toString();
   }
 
-  /** As Go's tabwriter: a column is aligned across the adjacent lines that have it. */
+  /** Aligns as Go's tabwriter does: a column is aligned across the adjacent lines that have it. */
   String aligned() {
     List<String[]> lines = raw().lines().map(line -> line.split("\t", -1)).toList();
     int columns = lines.stream().mapToInt(cells -> cells.length - 1).max().orElse(0);

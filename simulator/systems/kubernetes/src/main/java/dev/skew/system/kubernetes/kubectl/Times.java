@@ -28,12 +28,12 @@ record Times(Premises premises, RemoteApi.Clock clock) {
     }
   }
 
-  /** For a reader inside the simulation. */
+  /** Creates the times for a reader inside the simulation. */
   Times(Premises premises) {
     this(premises, new VirtualClock(premises));
   }
 
-  /** In nanoseconds since the Unix epoch. */
+  /** The date of a virtual time, in nanoseconds since the Unix epoch. */
   long date(long virtualNanos) {
     return premises.dateNanos(null) - premises.nowNanos() + virtualNanos;
   }
@@ -62,7 +62,9 @@ record Times(Premises premises, RemoteApi.Clock clock) {
         : Rows.UNKNOWN;
   }
 
-  /** The same for a time that a machine has written by its own clock. */
+  /**
+   * A time in the format of {@code kubectl describe}, which a machine has written by its own clock.
+   */
   String longTime(long virtualNanos, String machine) {
     long offsetNanos =
         new Hosts(premises)
@@ -75,12 +77,12 @@ record Times(Premises premises, RemoteApi.Clock clock) {
             : virtualNanos);
   }
 
-  /** In virtual time for every reader. */
+  /** The age of an object, which is in virtual time for every reader. */
   String age(long createdNanos) {
     return duration(premises.nowNanos() - createdNanos);
   }
 
-  /** As {@code duration.HumanDuration} of Kubernetes writes it. */
+  /** A duration as {@code duration.HumanDuration} of Kubernetes writes it. */
   static String duration(long nanos) {
     long seconds = nanos / SimTime.SECOND;
     long minutes = seconds / 60;

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 /**
  * A deployment or a stateful set.
  *
- * @param role of its pods; empty for a client program that a fault has started
+ * @param role the role of its pods; empty for a client program that a fault has started
  * @param pods empty if they are not simulated
  */
 record Workload(

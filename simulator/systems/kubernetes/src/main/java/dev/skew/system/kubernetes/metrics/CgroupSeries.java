@@ -83,7 +83,7 @@ final class CgroupSeries {
     this.runs = new Run[pod.containers().size()];
   }
 
-  /** As the cgroup driver cgroupfs names it. */
+  /** The path of a pod's cgroup, as the cgroup driver cgroupfs names it. */
   private static String path(Pod pod) {
     QosClass qos = pod.spec().qosClass();
     String parent = qos == QosClass.GUARANTEED ? "" : qos.label().toLowerCase(Locale.ROOT) + "/";

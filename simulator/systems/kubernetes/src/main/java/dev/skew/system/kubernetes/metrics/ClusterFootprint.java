@@ -10,7 +10,7 @@ import dev.skew.system.kubernetes.cluster.KubernetesSettings;
 public final class ClusterFootprint implements Footprint {
   private static final int NODE_SERIES = 55;
 
-  /** Of kube-state-metrics and cAdvisor together. */
+  /** The series of one container, from kube-state-metrics and cAdvisor together. */
   private static final int CONTAINER_SERIES = 50;
 
   private static final int OBJECT_SERIES = 15;

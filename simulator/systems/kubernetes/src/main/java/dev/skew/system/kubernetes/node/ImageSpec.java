@@ -7,10 +7,10 @@ import java.util.Optional;
 /**
  * How the program of an image behaves.
  *
- * @param startup from its start until it listens
+ * @param startup the time from its start until it listens
  * @param milliCpu what it uses without any request
  * @param memoryBytes what it holds without any request
- * @param leakedBytes per second
+ * @param leakedBytes the leak per second
  * @param runs when it exits; empty if it is a server, which in a job exits after {@link #JOB_RUNS}
  * @param error what it prints before it exits with a code other than 0
  * @param storedBytes what its volume holds at the start of the run

@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * What all kubelets of a cluster share.
  *
- * @param providers by program, the system that provides it; never iterated
+ * @param providers the system that provides each program; never iterated
  */
 public record NodeServices(
     Cluster cluster,

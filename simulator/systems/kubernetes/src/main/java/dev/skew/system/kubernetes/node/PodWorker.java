@@ -93,7 +93,6 @@ public final class PodWorker {
     return Optional.ofNullable(server).map(each -> each.host);
   }
 
-  /** Whether its volumes are mounted. */
   public boolean isMounted() {
     return isMounted && !isStopped;
   }

@@ -14,7 +14,6 @@ enum Conversion {
     return api.toString().equals(AutoscalerV1.API_VERSION) ? AUTOSCALER_V1 : NONE;
   }
 
-  /** The kinds that an API version serves. */
   static List<Kind> kindsOf(ObjectView view, ApiVersion api) {
     String own = of(api) == NONE ? api.toString() : Kind.AUTOSCALER.apiVersion();
     return view.kinds().stream().filter(kind -> kind.apiVersion().equals(own)).toList();

@@ -22,7 +22,7 @@ record DeleteOptions(Object body, Request request) {
         || option("orphanDependents").equalsIgnoreCase("true");
   }
 
-  /** Empty if the pod's own grace period applies. */
+  /** Returns empty if the pod's own grace period applies. */
   OptionalInt graceSeconds() {
     String seconds = option("gracePeriodSeconds");
     return seconds.matches("\\d{1,9}")

@@ -128,7 +128,10 @@ final class KubectlLines {
     }
   }
 
-  /** As {@code kubectl rollout undo} does for a deployment or for a stateful set. */
+  /**
+   * Whether a patch replaces the template, as {@code kubectl rollout undo} does for a deployment or
+   * for a stateful set.
+   */
   private static boolean replacesTemplate(Object patch) {
     return patch instanceof List<?> operations
         ? operations.stream().anyMatch(each -> "/spec/template".equals(Trees.get(each, "path")))

@@ -61,7 +61,7 @@ final class ListOptions {
     return request.parameters().containsKey(INITIAL_EVENTS);
   }
 
-  /** Zero if any version will do. */
+  /** Returns zero if any version will do. */
   long version() {
     return version.orElse(0);
   }

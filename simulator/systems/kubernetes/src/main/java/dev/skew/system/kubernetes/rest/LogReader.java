@@ -125,7 +125,7 @@ final class LogReader {
     return new String(text, 0, length, UTF_8);
   }
 
-  /** On the client's clock, with the offset that the clock of the node had. */
+  /** The time of a line on the client's clock, with the offset that the clock of the node had. */
   private long writtenNanos(LogRecord line) {
     return cache.clock().at(line.ingestedNanos()) + line.writtenNanos() - line.ingestedNanos();
   }

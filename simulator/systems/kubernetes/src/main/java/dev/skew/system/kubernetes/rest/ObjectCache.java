@@ -47,7 +47,7 @@ final class ObjectCache {
 
   /**
    * @param knownSince all later changes of the kind are retained
-   * @param objects by UID
+   * @param objects the objects, by UID
    * @param states the same objects with the dates of the run. Those of a client move with each
    *     fast-forward, which is no change of an object.
    */

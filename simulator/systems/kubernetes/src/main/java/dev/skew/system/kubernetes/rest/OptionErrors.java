@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Refuses the parameters of a request, which the API server validates as an object.
  *
- * @param kind of that object, such as {@code ListOptions}
+ * @param kind the kind of that object, such as {@code ListOptions}
  */
 record OptionErrors(String kind) {
 

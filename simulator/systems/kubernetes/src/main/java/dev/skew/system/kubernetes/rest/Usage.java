@@ -44,7 +44,7 @@ record Usage(ObjectCache cache) {
     return Formats.json(200, found.get(0));
   }
 
-  /** Empty if the object reports no usage. */
+  /** Returns empty if the object reports no usage. */
   private Optional<Map<String, Object>> metrics(ObjectView view, Resource object) {
     if (object.kind() == Kind.NODE) {
       return view.nodeUsage(object).map(used -> header(object).put("usage", amounts(used)).toMap());

@@ -70,7 +70,7 @@ final class Writes {
     }
   }
 
-  /** Empty if the path does not support the method. */
+  /** Returns empty if the path does not support the method. */
   private Optional<Answer> dispatch(Object body) {
     Operation operation = options.operation();
     if (target.isCollection()) {
@@ -94,7 +94,7 @@ final class Writes {
     };
   }
 
-  /** Empty if machines stand for pods; the shell then decides what it can change. */
+  /** Returns empty if machines stand for pods; the shell then decides what it can change. */
   private Optional<ApiServer> api() {
     return cache
         .view()

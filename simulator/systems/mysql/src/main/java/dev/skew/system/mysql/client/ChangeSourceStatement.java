@@ -29,7 +29,7 @@ record ChangeSourceStatement(Hosts hosts, ClientSession session) {
   /**
    * An option of the statement.
    *
-   * @param flag of {@code chaos mysql change-source}; empty if the option has none
+   * @param flag the flag of {@code chaos mysql change-source}; empty if the option has none
    * @param values a pattern for the simulated values
    */
   private record Option(String name, String flag, String values) {}

@@ -55,7 +55,7 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
         .flags("-V --version", "--no-defaults");
   }
 
-  /** Empty on the bastion without {@code -h}. */
+  /** Returns empty on the bastion without {@code -h}. */
   static Optional<MysqlConnection> of(Hosts hosts, Call call, Arguments args)
       throws OptionException {
     String host = args.value("-h", call.variable("MYSQL_HOST", "localhost"));
@@ -161,7 +161,6 @@ record MysqlConnection(Hosts hosts, @Nullable NodeId client, String host, long p
         : Optional.empty();
   }
 
-  /** The current state of the server. */
   ServerReport report() {
     if (failure().isEmpty()
         && hosts.named(host).orElseThrow().process() instanceof MysqlServer server) {

@@ -43,7 +43,7 @@ record ResultFormat(Layout layout, boolean hasNames, boolean isRaw) {
     return new ResultFormat(Layout.VERTICAL, keepsNames, isRaw);
   }
 
-  /** For values with line breaks, which a table cannot show. */
+  /** The format for values with line breaks, which a table cannot show. */
   ResultFormat multiline() {
     return layout == Layout.TABLE ? vertical(hasNames) : this;
   }

@@ -101,7 +101,7 @@ public record ServerFiles(Hosts hosts) implements FileSource {
     return ErrorLog.text(records, config, os.serverPid() - (os.server().isDown() ? 1 : 0));
   }
 
-  /** Without the metadata of each change, which is not simulated. */
+  /** The persisted variables, without the metadata of each change, which is not simulated. */
   private static String json(Map<ServerVariable, Long> persisted) {
     return persisted.entrySet().stream()
         .map(

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /** The statements that read the state of one server. */
 record ShowStatements(
     MysqlConnection connection, ClientSession session, Queries queries, ResultFormat format) {
-  /** At most a few wildcards, which bounds the time to match. */
+  /** A LIKE clause with at most a few wildcards, which bounds the time to match. */
   private static final String LIKE =
       "(?: (?:where variable_name )?like ['\"]((?:[\\w\\\\]*%){0,6}[\\w\\\\]*)['\"])?";
 

@@ -92,7 +92,7 @@ record SourceStatements(MysqlConnection connection, ClientSession session, Resul
         .andThen(started -> started.exitCode() == 0 ? awaitClone(0) : Turn.done(started));
   }
 
-  /** Also waits for the restart, so that the next statement finds the server. */
+  /** Waits for the clone and the restart, so that the next statement finds the server. */
   private Turn awaitClone(int polls) {
     Optional<CloneStatus> status =
         connection.failure().isEmpty()

@@ -9,7 +9,7 @@ final class SqlScript {
   /**
    * One statement, without its terminator.
    *
-   * @param line on which it begins, from 1
+   * @param line the line on which it begins, from 1
    * @param isVertical whether it ends with {@code \G}
    */
   record Statement(String text, int line, boolean isVertical) {}

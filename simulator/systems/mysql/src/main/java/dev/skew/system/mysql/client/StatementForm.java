@@ -12,7 +12,8 @@ record StatementForm(Pattern pattern, BiFunction<Matcher, ServerReport, Turn> ha
   /**
    * Declares a statement.
    *
-   * @param regex without the terminator; case is ignored, and a space matches any whitespace
+   * @param regex the regex, without the terminator; case is ignored, and a space matches any
+   *     whitespace
    */
   static StatementForm form(String regex, BiFunction<Matcher, ServerReport, Turn> handler) {
     return new StatementForm(

@@ -90,7 +90,7 @@ public final class MysqlDeployment extends Deployment implements WriteSource {
     return servers;
   }
 
-  /** After the services. */
+  /** Installs MySQL after the services. */
   @Override
   public int installOrder() {
     return 50;

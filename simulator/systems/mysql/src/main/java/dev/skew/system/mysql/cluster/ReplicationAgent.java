@@ -58,7 +58,7 @@ public final class ReplicationAgent implements TableAgent {
   private final List<Machine> machines;
 
   /**
-   * @param machines by node index
+   * @param machines the machines, by node index
    */
   public ReplicationAgent(List<Machine> machines) {
     this.machines = machines;

@@ -86,7 +86,7 @@ public final class ErrorLog {
   /**
    * Renders the records of one node.
    *
-   * @param lastPid of the latest process; each start takes the next one
+   * @param lastPid the process ID of the latest process; each start takes the next one
    */
   public static String text(List<LogRecord> records, ServerConfig config, long lastPid) {
     long starts = records.stream().filter(each -> each.line().kind().equals(STARTING)).count();

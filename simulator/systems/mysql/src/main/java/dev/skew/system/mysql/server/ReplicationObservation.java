@@ -82,7 +82,7 @@ public final class ReplicationObservation implements StoreView, HealthCheck, Tra
   /**
    * Creates the view of a new cluster.
    *
-   * @param members at least one; the first that is not a spare is the primary
+   * @param members the members, at least one; the first that is not a spare is the primary
    */
   public ReplicationObservation(List<NodeId> members, Cluster cluster) {
     this.members = List.copyOf(members);

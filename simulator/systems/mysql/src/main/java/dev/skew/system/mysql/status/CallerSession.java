@@ -5,7 +5,7 @@ import dev.skew.system.mysql.server.ServerReport;
 /**
  * The caller's session during a read, for which the simulated server has no thread.
  *
- * @param host of the client, as the server sees it
+ * @param host the host of the client, as the server sees it
  * @param statement the running statement
  */
 public record CallerSession(String host, String statement) {

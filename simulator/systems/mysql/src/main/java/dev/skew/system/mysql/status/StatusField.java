@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A status counter, variable or column, for the MySQL clients and the exporter.
  *
- * @param name in MySQL
+ * @param name the name, in MySQL
  * @param metric null for text, which the exporter skips
  * @param value a number, a word such as {@code ON}, text, or null for NULL
  */

@@ -32,7 +32,7 @@ final class PostgresEndpoints implements Endpoints {
   private final boolean isProxied;
   private final boolean canRefuse;
 
-  /** By member: whether the proxy uses it, and how many checks in a row have disagreed. */
+  /** For each member, whether the proxy uses it. */
   private final boolean[] isUp;
 
   private final int[] disagreeing;

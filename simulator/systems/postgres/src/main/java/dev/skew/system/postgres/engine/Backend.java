@@ -117,7 +117,7 @@ public final class Backend {
     application = name;
   }
 
-  /** Empty for a program on the server's own host. */
+  /** Returns empty for a program on the server's own host. */
   public Optional<NodeId> client() {
     return Optional.ofNullable(client);
   }

@@ -74,12 +74,15 @@ public final class Backends {
     return server.parameters().amount(Parameter.MAX_CONNECTIONS) - byPid.size();
   }
 
-  /** Negative while superusers occupy reserved slots. */
+  /** Returns a negative number while superusers occupy reserved slots. */
   private long freeUnreservedSlots() {
     return freeSlots() - server.parameters().amount(Parameter.SUPERUSER_RESERVED_CONNECTIONS);
   }
 
-  /** Negative if the role's limit was lowered below the number of its open sessions. */
+  /**
+   * Returns a negative number if the role's limit was lowered below the number of its open
+   * sessions.
+   */
   private long freeWithinRoleLimit(Role role) {
     long limit = server.data().database.login(role).connectionLimit();
     return limit < 0 ? Long.MAX_VALUE : limit - count(role);

@@ -22,7 +22,9 @@ public final class DataDirectory {
 
   private static final long FIRST_LSN = 5 * Wal.SEGMENT_BYTES + 0x60;
 
-  /** In the second epoch, so that an old transaction can have any age. */
+  /**
+   * The first transaction ID is in the second epoch, so that an old transaction can have any age.
+   */
   private static final long FIRST_XID = (1L << 32) + 5_000_000;
 
   private static final long INITIAL_XID_AGE = 1_000_000;

@@ -153,7 +153,7 @@ public final class DirectConnections implements Frontend {
     return backend != null;
   }
 
-  /** False if the pool is at its limit, or if its client has disconnected. */
+  /** Returns false if the pool is at its limit, or if its client has disconnected. */
   private boolean mayOpen(Pool pool, int open) {
     return !pool.isFull(open) && pool.equals(pools.get(pool.client));
   }

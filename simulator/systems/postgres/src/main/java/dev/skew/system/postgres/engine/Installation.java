@@ -47,7 +47,7 @@ public final class Installation implements WalDisk.Image<Long> {
     }
   }
 
-  /** Empty while the data directory is empty. */
+  /** Returns empty while the data directory is empty. */
   public Optional<DataDirectory> data() {
     return Optional.ofNullable(data);
   }

@@ -80,7 +80,7 @@ public final class Locks {
     return all;
   }
 
-  /** The same for the statements that are executed. */
+  /** The locks of the statements that are executed, without their followers. */
   private List<TableLock> requested() {
     List<TableLock> all = new ArrayList<>();
     granted.forEach((backend, mode) -> all.add(new TableLock(backend, mode, true)));

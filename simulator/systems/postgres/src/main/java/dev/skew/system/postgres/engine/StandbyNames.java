@@ -20,7 +20,7 @@ public record StandbyNames(boolean isQuorum, int count, List<String> names) {
       Pattern.compile("(?i)(any|first)?\\s*([1-9]\\d{0,3})\\s*\\((.*)\\)");
   private static final Pattern NAME = Pattern.compile("\\*|\\w+|\"[^\"]+\"");
 
-  /** Empty for a syntax error. */
+  /** Returns empty for a syntax error. */
   static Optional<StandbyNames> parse(String text) {
     if (text.isBlank()) {
       return Optional.of(NONE);

@@ -54,7 +54,6 @@ public final class Wal {
     return lsn / SEGMENT_BYTES;
   }
 
-  /** The name of a segment's file. */
   public String fileName(long segment) {
     int id = timeline.at((segment + 1) * SEGMENT_BYTES - 1).id();
     return String.format(Locale.ROOT, "%08X%08X%08X", id, segment >>> 8, segment & 0xFF);

@@ -113,7 +113,7 @@ public final class WalSender {
     return Optional.ofNullable(slot);
   }
 
-  /** False while it is in the state {@code catchup}. */
+  /** Returns false while it is in the state {@code catchup}. */
   public boolean isStreaming() {
     return isStreaming;
   }

@@ -109,7 +109,7 @@ public sealed interface PostgresAction extends Fault {
   /**
    * Changes Patroni's dynamic configuration.
    *
-   * @param changes by dotted path; an empty value removes the setting
+   * @param changes the changes, by dotted path; an empty value removes the setting
    */
   record EditConfig(Map<String, String> changes) implements PostgresAction {
     public EditConfig {

@@ -18,7 +18,6 @@ interface Page {
 
   ScrapeAnswer respond(NodeHandle host);
 
-  /** The exporter for one host. */
   Exporter exporter(Cluster.Host host, MachineClock clock);
 
   /** All that it can export. */

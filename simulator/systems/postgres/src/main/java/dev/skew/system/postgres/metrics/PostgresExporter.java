@@ -37,7 +37,7 @@ record PostgresExporter(
   /** The default first. */
   static final List<Page> VERSIONS = List.of(version17(), version11(), version20());
 
-  /** With its sample {@code queries.yaml}. */
+  /** Version 0.11, with its sample {@code queries.yaml}. */
   private static Page version11() {
     List<Query<ServerState, ?>> own =
         List.of(SessionQueries.activity(false), WalQueries.senders(false), WalQueries.SAMPLE_LAG);

@@ -28,7 +28,7 @@ final class WalQueries {
   /** A stream or a slot of a server. */
   record Row<T>(ServerState state, T item) {}
 
-  /** Of the sample {@code queries.yaml}. It also grows while the primary is idle. */
+  /** The lag of the sample {@code queries.yaml}. It also grows while the primary is idle. */
   static final Query<ServerState, ServerState> SAMPLE_LAG =
       Query.<ServerState>single("pg_replication_", Labels.EMPTY)
           .gauge(

@@ -79,7 +79,7 @@ public final class ClusterState {
     return Optional.of(entry(LEADER).value()).filter(name -> !name.isEmpty());
   }
 
-  /** In the order of their names. */
+  /** The members, in the order of their names. */
   public List<Member> members() {
     return keys.keySet().stream()
         .filter(key -> key.startsWith(MEMBERS))

@@ -316,7 +316,6 @@ final class ManagedServer {
         proceed);
   }
 
-  /** The value of its member key. */
   String memberJson() {
     String name = program.self().name();
     ObjectNode json = JsonText.mapper().createObjectNode();

@@ -43,7 +43,7 @@ public final class Patroni {
   private String failsafeLeader = "";
   private long watchdogTimer;
 
-  /** Until its first full sleep, whose random length gives each seed another phase. */
+  /** True until its first full sleep, whose random length gives each seed another phase. */
   private boolean isSettling;
 
   private boolean isWoken;
@@ -393,7 +393,7 @@ public final class Patroni {
     return server.state();
   }
 
-  /** Such as {@code master}, {@code replica} or {@code demoted}. */
+  /** Its role, such as {@code master}, {@code replica} or {@code demoted}. */
   public String role() {
     return server.role();
   }

@@ -54,7 +54,7 @@ final class ClientConnections {
     return clients.computeIfAbsent(node, Client::new);
   }
 
-  /** False once a client has disconnected, even if its node has connected again. */
+  /** Returns false once a client has disconnected, even if its node has connected again. */
   boolean isConnected(Client client) {
     return client.equals(clients.get(client.node));
   }

@@ -111,7 +111,7 @@ final class AdminCalls {
   /**
    * Makes the calls in a result, and continues with their values in place.
    *
-   * @param uses by the index of the column
+   * @param uses the uses, by the index of the column
    */
   static Turn run(
       Session session, Result result, SortedMap<Integer, Use> uses, Function<Result, Turn> then) {

@@ -20,7 +20,7 @@ final class Identifiers {
   static final SortedMap<String, Integer> DATABASES =
       new TreeMap<>(Map.of("template1", 1, "template0", 4, "postgres", 5, Database.NAME, 16_384));
 
-  /** Of the application's database and table. */
+  /** The owner of the application's database and table. */
   static final Role OWNER = Role.MIGRATE;
 
   static final int ORDERS = 16_385;

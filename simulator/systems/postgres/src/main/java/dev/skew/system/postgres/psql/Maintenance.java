@@ -26,7 +26,7 @@ record Maintenance(Session session, Statement sql) {
     return session.connection();
   }
 
-  /** Empty for other statements. */
+  /** Returns empty for other statements. */
   Optional<Turn> run() {
     if (sql.accept("checkpoint")) {
       sql.expectEnd();

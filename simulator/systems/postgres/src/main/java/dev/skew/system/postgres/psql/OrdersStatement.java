@@ -41,7 +41,7 @@ record OrdersStatement(Verb verb, int rowBytes, Map<String, String> conditions) 
               "insert into orders \\( id , value \\) values \\( '' , '' \\)"
                   + " on conflict \\( id \\) do update set value = (''|excluded \\. value)"));
 
-  /** Empty if the application has no such statement. */
+  /** Returns empty if the application has no such statement. */
   static Optional<OrdersStatement> parse(List<Token> tokens) {
     String shape = shapeOf(tokens);
     return FORMS.stream()

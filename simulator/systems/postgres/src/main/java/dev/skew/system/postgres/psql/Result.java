@@ -38,7 +38,6 @@ record Result(String title, List<Column> columns, List<List<@Nullable String>> r
     return new Result("", columns, rows);
   }
 
-  /** Its first columns. */
   Result first(int count) {
     List<List<@Nullable String>> cut = new ArrayList<>();
     rows.forEach(row -> cut.add(row.subList(0, count)));

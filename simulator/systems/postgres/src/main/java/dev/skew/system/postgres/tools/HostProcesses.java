@@ -138,7 +138,9 @@ record HostProcesses(Site site, NodeId node) {
         Map.of("STOP", line(new ProcessFaults.FreezePatroni())));
   }
 
-  /** As in PostgreSQL, SIGINT cancels its statement and SIGTERM ends it. */
+  /**
+   * The process of a session. As in PostgreSQL, SIGINT cancels its statement and SIGTERM ends it.
+   */
   private UnitProcess session(Postgres server, Backend backend, boolean isBusy) {
     String activity =
         backend.state() != Backend.State.ACTIVE

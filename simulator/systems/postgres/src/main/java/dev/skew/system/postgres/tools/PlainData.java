@@ -46,7 +46,7 @@ final class PlainData {
     return leaves;
   }
 
-  /** As PyYAML writes it: keys are sorted, and lists are not indented. */
+  /** Writes a value as PyYAML does: keys are sorted, and lists are not indented. */
   static String yaml(Object value) {
     StringBuilder out = new StringBuilder();
     if (value instanceof Map<?, ?> map && !map.isEmpty()) {

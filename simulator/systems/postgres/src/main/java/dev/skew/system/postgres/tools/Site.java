@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The database hosts of a run, as a shell sees them. */
 record Site(Hosts hosts, PostgresDeployment deployment) {
-  /** Empty if the scenario has no database hosts. */
+  /** Returns empty if the scenario has no database hosts. */
   static Optional<Site> of(Hosts hosts) {
     return hosts
         .premises()

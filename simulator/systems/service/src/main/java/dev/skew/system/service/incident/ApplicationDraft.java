@@ -102,7 +102,7 @@ final class ApplicationDraft {
     sample = Math.min(total, Math.max(affordable, 1.01 * total / MAX_WEIGHT));
   }
 
-  /** Without the ingress. */
+  /** The services, without the ingress. */
   List<String> services() {
     return order;
   }
@@ -121,7 +121,7 @@ final class ApplicationDraft {
     return Objects.requireNonNull(calls.get(service));
   }
 
-  /** NaN if it was not recorded. */
+  /** Returns NaN if it was not recorded. */
   private double usual(String service, Quantity quantity) {
     return of(service, quantity::equals).mapToDouble(usual).findFirst().orElse(Double.NaN);
   }

@@ -27,7 +27,7 @@ final class Calls {
   /**
    * Adds a call, unless it is known.
    *
-   * @param rate per second; can be empty
+   * @param rate the rate per second; can be empty
    */
   void add(String caller, String callee, Curve rate) {
     if (!caller.equals(callee)) {

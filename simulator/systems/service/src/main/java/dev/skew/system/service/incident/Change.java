@@ -168,7 +168,7 @@ record Change(Measured series, Episode when, double usual, double level, double 
     return level - usual;
   }
 
-  /** Of an error ratio, the share of the otherwise successful requests that fail. */
+  /** The share of the otherwise successful requests that fail, for an error ratio. */
   double addedShare() {
     return Math.min(1, rise() / (1 - usual));
   }
@@ -192,8 +192,9 @@ record Change(Measured series, Episode when, double usual, double level, double 
   }
 
   /**
-   * By how many standard errors a rise of errors or latency exceeds a factor. Failures are rare
-   * events, and the slowest requests decide a latency: a tenth, or those above its percentile.
+   * The number of standard errors by which a rise of errors or latency exceeds a factor. Failures
+   * are rare events, and the slowest requests decide a latency: a tenth, or those above its
+   * percentile.
    *
    * @param rate the requests per second of its service; the result is NaN if this is
    */
@@ -227,7 +228,7 @@ record Change(Measured series, Episode when, double usual, double level, double 
     return new Change(other, when, normal(other.curve()).median(), during, otherFloor);
   }
 
-  /** Such as {@code latency rose from 20ms to 1.2s at TIME, until TIME}. */
+  /** A phrase such as {@code latency rose from 20ms to 1.2s at TIME, until TIME}. */
   String describe() {
     String label = quantity().label();
     String from = series.format(usual);

@@ -62,7 +62,7 @@ record ChangeFaults(ApplicationDraft draft, Period period, Optional<Scenario> ow
     return Kind.fault(label, command.toString(), "service release");
   }
 
-  /** Empty if the scenario lacks the service, or the data a size. */
+  /** Returns empty if the scenario lacks the service, or the data a size. */
   Optional<DetectedFault> of(Change change) {
     String service = change.service();
     boolean isKnown =

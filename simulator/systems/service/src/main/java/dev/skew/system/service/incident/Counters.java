@@ -18,7 +18,7 @@ record Counters(Curve instants, long windowMillis) {
   /** A longer gap between two samples, in scrape intervals, is not interpolated. */
   private static final int MAX_GAP = 3;
 
-  /** At the multiples of the usual scrape interval that have samples near them. */
+  /** Reads counters at the multiples of the usual scrape interval that have samples near them. */
   static Counters over(Collection<Curve> series) {
     long step = Math.max(1000, Math.round(spacing(series) / 1000.0) * 1000);
     Map<Long, Double> instants = new TreeMap<>();

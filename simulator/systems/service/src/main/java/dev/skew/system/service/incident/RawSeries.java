@@ -77,7 +77,7 @@ final class RawSeries {
         .anyMatch(each -> !each.isOfCallers() && !group(each.counter(), each::serviceOf).isEmpty());
   }
 
-  /** At the times of the scrapes. */
+  /** The counters, at the times of the scrapes. */
   Counters counters() {
     return Counters.over(
         Stream.concat(

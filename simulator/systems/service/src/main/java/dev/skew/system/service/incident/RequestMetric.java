@@ -95,7 +95,7 @@ record RequestMetric(
         : "";
   }
 
-  /** Empty if it is unknown. */
+  /** Returns an empty string if it is unknown. */
   String callerOf(Labels series) {
     return name(caller, series);
   }

@@ -49,7 +49,7 @@ final class Weights {
   /** The mean requests per second of the services that have traffic. */
   final Map<String, Double> rates = new TreeMap<>();
 
-  /** Of the busy services that no other calls, the one in which requests spend the most time. */
+  /** The service in which requests spend the most time, among the busy ones that no other calls. */
   final String entry;
 
   Weights(List<Measured> series, Calls calls) {
