@@ -95,7 +95,7 @@ public final class EventQueue {
    */
   public long schedule(long dueNanos, EventTarget target, @Nullable Object payload) {
     if (dueNanos < nowNanos) {
-      check(false, "event due at %d ns, before now %d ns", dueNanos, nowNanos);
+      check(/* condition= */ false, "event due at %d ns, before now %d ns", dueNanos, nowNanos);
     }
     int slot = allocateSlot();
     long handle = sequence++ << SLOT_BITS | slot;

@@ -17,7 +17,7 @@ public record Reason(String code, String text, String releasedText, boolean isUn
   public static final Reason NONE = new Reason("", "", "");
 
   public Reason(String code, String text, String releasedText) {
-    this(code, text, releasedText, false);
+    this(code, text, releasedText, /* isUnsupported= */ false);
   }
 
   /**
@@ -30,7 +30,7 @@ public record Reason(String code, String text, String releasedText, boolean isUn
 
   /** The same message, for a command that can never work on its target. */
   public Reason asUnsupported() {
-    return new Reason(code, text, releasedText, true);
+    return new Reason(code, text, releasedText, /* isUnsupported= */ true);
   }
 
   public boolean is(ReasonCode kind) {

@@ -53,7 +53,7 @@ record DirectoryCatalog(Path root, int maxDepth, Set<String> skipped, List<LinkO
         String path = parent + file.getFileName();
         Optional<String> name = kind.nameOf(path);
         if (name.isPresent()) {
-          entries.add(new Entry(kind, name.get(), file.toString(), false));
+          entries.add(new Entry(kind, name.get(), file.toString(), /* isResource= */ false));
         } else if (depth < maxDepth
             && !skipped.contains(path)
             && isEntered.test(path + "/")

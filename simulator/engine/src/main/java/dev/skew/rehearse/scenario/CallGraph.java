@@ -74,8 +74,8 @@ public record CallGraph(
             1_000,
             Distributions.micros(2_000),
             Shedding.DEFAULT,
-            false,
-            false,
+            /* stateful= */ false,
+            /* idempotency= */ false,
             LatencyMeter.NOTHING);
   }
 
@@ -137,7 +137,7 @@ public record CallGraph(
             "",
             "",
             1,
-            false,
+            /* optional= */ false,
             Duration.ofSeconds(1),
             0,
             Retry.DEFAULT,
@@ -215,7 +215,7 @@ public record CallGraph(
   public record Retry(int attempts, Duration base, Duration cap, boolean jitter) {
 
     public static final Retry DEFAULT =
-        new Retry(2, Duration.ofMillis(25), Duration.ofMillis(250), true);
+        new Retry(2, Duration.ofMillis(25), Duration.ofMillis(250), /* jitter= */ true);
   }
 
   /**
@@ -242,7 +242,7 @@ public record CallGraph(
       boolean enabled, int window, int minimumCalls, double failures, Duration open, int trials) {
 
     public static final Breaker DEFAULT =
-        new Breaker(false, 100, 100, 0.5, Duration.ofSeconds(60), 10);
+        new Breaker(/* enabled= */ false, 100, 100, 0.5, Duration.ofSeconds(60), 10);
   }
 
   /**
@@ -255,14 +255,14 @@ public record CallGraph(
       boolean enabled, int consecutiveErrors, Duration ejection, double maxEjected) {
 
     public static final OutlierDetection DEFAULT =
-        new OutlierDetection(false, 5, Duration.ofSeconds(30), 0.1);
+        new OutlierDetection(/* enabled= */ false, 5, Duration.ofSeconds(30), 0.1);
   }
 
   /** A caller's cache of read results. */
   public record Cache(CacheMode mode, Duration ttl, int capacity, boolean deleteOnError) {
 
     public static final Cache DEFAULT =
-        new Cache(CacheMode.OFF, Duration.ofSeconds(60), 100_000, false);
+        new Cache(CacheMode.OFF, Duration.ofSeconds(60), 100_000, /* deleteOnError= */ false);
   }
 
   /** When cached entries are served. */

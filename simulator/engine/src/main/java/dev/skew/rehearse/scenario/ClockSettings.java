@@ -81,21 +81,21 @@ public record ClockSettings(Clock standard, Map<String, Clock> byNode) {
 
     public static final Ntp DEFAULT =
         new Ntp(
-            true,
+            /* enabled= */ true,
             Duration.ofSeconds(64),
             Duration.ofSeconds(1024),
             List.of(new Server("pool.ntp.org", 2, Duration.ZERO)));
 
     private static final Ntp MODEL_1 =
         new Ntp(
-            true,
+            /* enabled= */ true,
             Duration.ofSeconds(64),
             Duration.ofSeconds(1024),
             List.of(new Server("pool.ntp.org", 2, Duration.ZERO)),
             Daemon.NTPD,
             ChronySettings.DEFAULT,
-            false,
-            false);
+            /* stoppable= */ false,
+            /* strictSelection= */ false);
 
     public Ntp {
       servers = List.copyOf(servers);

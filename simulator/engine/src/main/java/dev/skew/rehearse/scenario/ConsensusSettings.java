@@ -99,11 +99,11 @@ public record ConsensusSettings(
         backend,
         watchers,
         certificateExpiry,
-        false,
+        /* configFile= */ false,
         ClusterState.NEW,
-        false,
-        false,
-        false);
+        /* dataOwnership= */ false,
+        /* clientFailover= */ false,
+        /* serverDetails= */ false);
   }
 
   /** Raft settings with an explicit pre-vote, and the default server. */
@@ -131,8 +131,8 @@ public record ConsensusSettings(
         catchUpEntries,
         voteEvidence,
         unsafe,
-        false,
-        false,
+        /* preVoteByVersion= */ false,
+        /* raftOnly= */ false,
         Backend.DEFAULT,
         0,
         Duration.ZERO);
@@ -144,12 +144,12 @@ public record ConsensusSettings(
         Duration.ofMillis(100),
         Duration.ofMillis(100),
         Duration.ofSeconds(1),
-        false,
-        true,
+        /* preVote= */ false,
+        /* checkQuorum= */ true,
         Duration.ofSeconds(7),
         100_000,
         5_000,
-        false,
+        /* voteEvidence= */ false,
         Unsafe.NONE,
         !raftOnly,
         raftOnly,
@@ -158,7 +158,7 @@ public record ConsensusSettings(
         Duration.ZERO,
         isDetailed,
         ClusterState.NEW,
-        false,
+        /* dataOwnership= */ false,
         isDetailed,
         isDetailed);
   }

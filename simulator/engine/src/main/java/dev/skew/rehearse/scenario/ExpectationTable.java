@@ -70,7 +70,7 @@ final class ExpectationTable {
           Duration.ZERO,
           Optional.empty(),
           Edge.END,
-          false,
+          /* continuous= */ false,
           Seeds.EVERY,
           Optional.empty(),
           "");

@@ -21,12 +21,12 @@ public record Field<T, V>(
     String doc) {
 
   public static <T, V> Field<T, V> of(String key, Shape<V> shape, Function<T, V> get, String doc) {
-    return new Field<>(key, shape, get, false, null, doc);
+    return new Field<>(key, shape, get, /* required= */ false, null, doc);
   }
 
   public static <T, V> Field<T, V> required(
       String key, Shape<V> shape, Function<T, V> get, String doc) {
-    return new Field<>(key, shape, get, true, null, doc);
+    return new Field<>(key, shape, get, /* required= */ true, null, doc);
   }
 
   /** A copy whose base value comes from other fields of the same record. */

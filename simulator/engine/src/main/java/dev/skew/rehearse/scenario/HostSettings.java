@@ -14,11 +14,11 @@ public record HostSettings(
     HostSpec standard, Map<String, HostSpec> byNode, boolean causes, EscalationPolicy escalation) {
 
   public static final HostSettings DEFAULT =
-      new HostSettings(HostSpec.DEFAULT, Map.of(), true, EscalationPolicy.DEFAULT);
+      new HostSettings(HostSpec.DEFAULT, Map.of(), /* causes= */ true, EscalationPolicy.DEFAULT);
 
   /** The defaults of model 1, which is frozen. */
   static final HostSettings MODEL_1 =
-      new HostSettings(HostSpec.PASSIVE, Map.of(), false, EscalationPolicy.DEFAULT);
+      new HostSettings(HostSpec.PASSIVE, Map.of(), /* causes= */ false, EscalationPolicy.DEFAULT);
 
   public HostSettings {
     byNode = OrderedMaps.copy(byNode);

@@ -106,7 +106,7 @@ public record LinkSettings(
             Reorder.NONE,
             0,
             Bandwidth.UNLIMITED,
-            false);
+            /* fifo= */ false);
   }
 
   /**

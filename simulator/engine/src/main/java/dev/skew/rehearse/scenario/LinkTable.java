@@ -151,7 +151,7 @@ final class LinkTable {
       withLink(
               ObjectShape.of(
                       "node-link",
-                      new NodeRule("", "", false, Link.DEFAULT),
+                      new NodeRule("", "", /* oneWay= */ false, Link.DEFAULT),
                       "The link between two nodes. Omitted keys inherit from links.default.")
                   .with(FROM_NODE, TO_NODE, NODE_ONE_WAY),
               NodeRule::link)
@@ -184,7 +184,7 @@ final class LinkTable {
                       new RegionRule(
                           PLACEHOLDER_REGION,
                           PLACEHOLDER_REGION,
-                          false,
+                          /* oneWay= */ false,
                           values.get(DEFAULT_LINK))));
   private static final Field<LinkSettings, List<NodeRule>> BETWEEN_NODES =
       Field.of(

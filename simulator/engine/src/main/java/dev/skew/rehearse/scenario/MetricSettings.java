@@ -49,7 +49,7 @@ public record MetricSettings(List<Entry> entries, List<String> absent, List<Stri
   public record Entry(
       String preset, List<Binding> bindings, Optional<List<String>> services, boolean isAssumed) {
     Entry(String preset, List<Binding> bindings, Optional<List<String>> services) {
-      this(preset, bindings, services, false);
+      this(preset, bindings, services, /* isAssumed= */ false);
     }
 
     /** Whether one of its bindings has series of this name. */
@@ -127,7 +127,7 @@ public record MetricSettings(List<Entry> entries, List<String> absent, List<Stri
             RelabelConfig.Action.DROP,
             List.of(Labels.NAME),
             ";",
-            AnchoredRegex.compile(names, true),
+            AnchoredRegex.compile(names, /* dotAll= */ true),
             0,
             "",
             "$1");

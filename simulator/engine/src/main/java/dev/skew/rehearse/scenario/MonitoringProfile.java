@@ -86,7 +86,7 @@ public record MonitoringProfile(
       Optional<SourceText> source,
       Map<String, JobSettings> services,
       MetricSettings metrics) {
-    this(mode, evaluationInterval, global, jobs, source, services, metrics, true);
+    this(mode, evaluationInterval, global, jobs, source, services, metrics, /* hasTraces= */ true);
   }
 
   /** Creates a profile with the default metric names, and the same settings for all services. */

@@ -44,7 +44,7 @@ public record Names(
     List<Fault> faults = new ArrayList<>(PlannedFaults.of(scenario.commands()).faults());
     faults.addAll(commanded);
     return new Names(
-        true,
+        /* certain= */ true,
         scenario.duration(),
         scenario.topology().regions().stream().map(Region::name).toList(),
         scenario.workloads().stream().map(Workload::name).toList(),

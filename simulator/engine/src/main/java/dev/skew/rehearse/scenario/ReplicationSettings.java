@@ -104,7 +104,7 @@ public record ReplicationSettings(
           heartbeatInterval,
           isLegacy,
           isLegacy,
-          false,
+          /* semiSync= */ false,
           Duration.ofSeconds(10));
     }
   }
@@ -149,7 +149,7 @@ public record ReplicationSettings(
         Duration.ZERO,
         Duration.ofDays(30),
         1L << 30,
-        true,
+        /* autoPosition= */ true,
         Duration.ofSeconds(30),
         Duration.ofSeconds(60),
         Duration.ofSeconds(60),

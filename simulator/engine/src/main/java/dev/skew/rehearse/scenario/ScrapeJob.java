@@ -32,7 +32,7 @@ public record ScrapeJob(
 
   /** The probes of all probers, each of which is a target. */
   public static final ScrapeJob BLACKBOX =
-      new ScrapeJob("blackbox", 9115, "black.?box|^probe", "/probe", false);
+      new ScrapeJob("blackbox", 9115, "black.?box|^probe", "/probe", /* describesOthers= */ false);
 
   private static final List<ScrapeJob> ALL = list();
 
@@ -42,7 +42,7 @@ public record ScrapeJob(
 
   /** The job of a process that serves its own metrics. */
   public ScrapeJob(String label, int port, String pattern) {
-    this(label, port, pattern, "/metrics", false);
+    this(label, port, pattern, "/metrics", /* describesOthers= */ false);
   }
 
   private static List<ScrapeJob> list() {

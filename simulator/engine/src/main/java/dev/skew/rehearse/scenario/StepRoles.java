@@ -38,7 +38,7 @@ public final class StepRoles {
     IdentityHashMap<StoryStep, StepRole> roles = new IdentityHashMap<>(); // never iterated
     for (int i = 0; i < commands.size(); i++) {
       StepRole ofRepair = i < firstFault ? StepRole.WEAKNESS : StepRole.RESPONSE;
-      boolean isFault = i == firstFault || isFault(commands.get(i), false);
+      boolean isFault = i == firstFault || isFault(commands.get(i), /* isFirst= */ false);
       roles.put(commands.get(i), isFault ? StepRole.FAULT : ofRepair);
     }
     return steps.stream()

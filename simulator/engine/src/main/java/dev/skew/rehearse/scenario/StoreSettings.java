@@ -58,14 +58,14 @@ public record StoreSettings(
           DEFAULT.readTimeout,
           new Repair(
               true, Repair.DEFAULT.hintWindow, true, Duration.ZERO, Repair.DEFAULT.suspectAfter),
-          new CommitLog(true, CommitLog.DEFAULT.period),
+          new CommitLog(/* periodic= */ true, CommitLog.DEFAULT.period),
           Uncertainty.DEFAULT,
-          new Byzantine(false, 0),
+          new Byzantine(/* detect= */ false, 0),
           Software.DEFAULT,
           Storage.DEFAULT,
-          true,
+          /* clientFailover= */ true,
           Like.CASSANDRA,
-          true);
+          /* clientTimestamps= */ true);
 
   /** The defaults of model 1, which is frozen. */
   static final StoreSettings MODEL_1 = DEFAULT.with(Storage.OFF);
@@ -117,7 +117,7 @@ public record StoreSettings(
         byzantine,
         software,
         storage,
-        false);
+        /* clientFailover= */ false);
   }
 
   /** Creates settings for a store like Dynamo, with the timestamps of coordinators. */
@@ -146,7 +146,7 @@ public record StoreSettings(
         storage,
         clientFailover,
         Like.DYNAMO,
-        false);
+        /* clientTimestamps= */ false);
   }
 
   public StoreSettings {
@@ -212,8 +212,8 @@ public record StoreSettings(
       Duration memtableAccess,
       Duration sstableRead) {
 
-    public static final Storage DEFAULT = standard(true);
-    static final Storage OFF = standard(false);
+    public static final Storage DEFAULT = standard(/* enabled= */ true);
+    static final Storage OFF = standard(/* enabled= */ false);
 
     private static Storage standard(boolean enabled) {
       return new Storage(
@@ -368,7 +368,7 @@ public record StoreSettings(
    */
   public record Byzantine(boolean detect, int masking) {
 
-    public static final Byzantine DEFAULT = new Byzantine(true, 0);
+    public static final Byzantine DEFAULT = new Byzantine(/* detect= */ true, 0);
   }
 
   /**

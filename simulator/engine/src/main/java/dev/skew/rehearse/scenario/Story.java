@@ -54,13 +54,13 @@ public record Story(List<StoryStep> steps, List<StoryStep> traineeSteps) {
     return new StoryStep(
         entry.id(),
         StepRole.FAULT,
-        false,
+        /* statesRole= */ false,
         "",
         Optional.empty(),
         StepTiming.at(entry.window().from()),
         Optional.of(entry),
         List.of(),
-        false);
+        /* isOptional= */ false);
   }
 
   public boolean isEmpty() {

@@ -61,10 +61,10 @@ final class TimelineTable {
           Optional.empty(),
           Optional.empty(),
           List.of(),
-          false,
+          /* optional= */ false,
           "",
           "",
-          false,
+          /* benign= */ false,
           TimelineEntry.DEFAULT_PER_WEEK,
           "");
 

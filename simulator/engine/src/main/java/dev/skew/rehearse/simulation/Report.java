@@ -252,7 +252,7 @@ public record Report(
     }
 
     public ExpectationResult(String what, boolean met, String detail, Scope scope) {
-      this(what, met, detail, scope, false);
+      this(what, met, detail, scope, /* untested= */ false);
     }
 
     private static CheckResult statedResult(
@@ -348,7 +348,7 @@ public record Report(
 
     /** A violation that fails the run. */
     public ViolationReport(long atNanos, String invariant, String detail, List<String> lastEvents) {
-      this(atNanos, invariant, detail, lastEvents, false);
+      this(atNanos, invariant, detail, lastEvents, /* allowed= */ false);
     }
   }
 

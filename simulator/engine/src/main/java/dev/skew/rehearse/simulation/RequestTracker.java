@@ -15,7 +15,7 @@ public interface RequestTracker {
    * @param lastResponseNanos when the last call to the service ended; 0 if there was none
    */
   record Use(double share, boolean isBlocked, long lastResponseNanos) {
-    public static final Use NONE = new Use(0, false, 0);
+    public static final Use NONE = new Use(0, /* isBlocked= */ false, 0);
   }
 
   /**

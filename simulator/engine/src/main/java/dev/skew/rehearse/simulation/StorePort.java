@@ -118,7 +118,7 @@ public final class StorePort {
         new Arrival.ClosedLoop(1, 0, 0),
         new KeySpace(use.keyPrefix(), 1, new KeySkew.Uniform()),
         new OperationMix(Map.of(), 1, 0, 0, 0),
-        target.context(true, false),
+        target.context(/* carryContext= */ true, /* waitForPosition= */ false),
         target.routing(new TargetPolicy.RoundRobin()),
         new RequestPolicy(defaults.timeout().toNanos(), 0, 0, (int) defaults.valueBytes(), 0));
   }

@@ -24,11 +24,11 @@ public record TimedCommand(long atNanos, String line, String id, boolean byRespo
 
   /** A command of the experiment, without an ID. */
   public TimedCommand(long atNanos, String line) {
-    this(atNanos, line, "", false);
+    this(atNanos, line, "", /* byResponder= */ false);
   }
 
   public static TimedCommand ofResponder(long atNanos, String line) {
-    return new TimedCommand(atNanos, line, "", true);
+    return new TimedCommand(atNanos, line, "", /* byResponder= */ true);
   }
 
   /** Whether all it does is end the fault with this ID. */

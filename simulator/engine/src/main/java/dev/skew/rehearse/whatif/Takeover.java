@@ -115,12 +115,12 @@ public final class Takeover {
     return new StoryStep(
         step.id(),
         step.role(),
-        true,
+        /* statesRole= */ true,
         step.title(),
         step.recorded(),
         step.timing(),
         Optional.empty(),
         step.expect(),
-        true);
+        /* isOptional= */ true);
   }
 }

@@ -85,7 +85,7 @@ final class LedgerEntries implements LedgerListener {
     long nowNanos = system.nowNanos();
     ledger.review(nowNanos, LossCause.ROLLED_BACK);
     for (AcknowledgedWrite write : ledger.outOfReach()) {
-      entryOf(write).ifPresent(each -> each.loss = lossOf(each, nowNanos, false));
+      entryOf(write).ifPresent(each -> each.loss = lossOf(each, nowNanos, /* isCertain= */ false));
     }
     Set<Write> taken = new HashSet<>(); // never iterated
     for (Entry entry : entries) {

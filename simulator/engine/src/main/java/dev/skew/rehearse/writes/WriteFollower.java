@@ -171,7 +171,7 @@ final class WriteFollower implements WriteSink {
                 historyOf(name)
                     .ifPresent(key -> writes.add(beginWrite(key, value, origin, passage))));
     if (!writes.isEmpty()) {
-      writing.put(call, new Attempt(origin, writes, false));
+      writing.put(call, new Attempt(origin, writes, /* isCanceled= */ false));
     }
   }
 

@@ -46,7 +46,7 @@ public record Fitting(Set<Step> steps, boolean isRequired, int maxRuns) {
   }
 
   public static Fitting only(Step step) {
-    return new Fitting(Set.of(step), true, Fitter.DEFAULT_RUNS);
+    return new Fitting(Set.of(step), /* isRequired= */ true, Fitter.DEFAULT_RUNS);
   }
 
   boolean has(Step step) {

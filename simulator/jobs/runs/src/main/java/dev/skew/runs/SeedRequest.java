@@ -31,7 +31,7 @@ public record SeedRequest(
   }
 
   public static SeedRequest withoutDetails(RunRequest run, AlertingConfig alerting) {
-    return new SeedRequest(run, alerting, false, Set.of());
+    return new SeedRequest(run, alerting, /* hasOwnRules= */ false, Set.of());
   }
 
   /** The request of a sweep, with its first seed. See {@link #forSeed} for the others. */

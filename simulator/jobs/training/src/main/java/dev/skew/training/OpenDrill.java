@@ -33,7 +33,7 @@ public final class OpenDrill implements AutoCloseable {
 
   /** The pages, calls and replies so far. */
   public List<Notice> allNotices() {
-    return notices.all(alerts(), false);
+    return notices.all(alerts(), /* hasEnded= */ false);
   }
 
   /**

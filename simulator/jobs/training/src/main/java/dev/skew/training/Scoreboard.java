@@ -71,7 +71,7 @@ public record Scoreboard(String responder, int total, List<Play> plays) {
       String drill = each.drill().replaceAll("\\R", " ");
       rows.add(List.of(drill, Objects.toString(each.seed(), "-"), cause, each.result().label()));
     }
-    Iterator<String> aligned = Columns.align(rows, 2, false).lines().iterator();
+    Iterator<String> aligned = Columns.align(rows, 2, /* padsLast= */ false).lines().iterator();
     List<String> lines = new ArrayList<>(opening().lines());
     lines.addAll(List.of("", aligned.next()));
     for (Play each : plays) {

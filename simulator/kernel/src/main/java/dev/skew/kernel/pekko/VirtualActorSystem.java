@@ -333,7 +333,7 @@ public final class VirtualActorSystem implements AutoCloseable {
   public record Options(String name, Seed seed, boolean tracesMessages) {
 
     public static Options named(String name) {
-      return new Options(name, new Seed(0), false);
+      return new Options(name, new Seed(0), /* tracesMessages= */ false);
     }
 
     public Options withSeed(Seed seed) {
@@ -341,7 +341,7 @@ public final class VirtualActorSystem implements AutoCloseable {
     }
 
     public Options tracingMessages() {
-      return new Options(name, seed, true);
+      return new Options(name, seed, /* tracesMessages= */ true);
     }
   }
 }

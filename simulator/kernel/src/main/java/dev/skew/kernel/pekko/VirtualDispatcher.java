@@ -41,7 +41,7 @@ final class VirtualDispatcher extends Dispatcher {
     executor.onDispatch(receiver, envelope);
     Mailbox mailbox = receiver.mailbox();
     mailbox.enqueue(receiver.self(), envelope);
-    registerForExecution(mailbox, true, false);
+    registerForExecution(mailbox, /* hasMessageHint= */ true, /* hasSystemMessageHint= */ false);
   }
 
   @Override
@@ -52,7 +52,7 @@ final class VirtualDispatcher extends Dispatcher {
     }
     Mailbox mailbox = receiver.mailbox();
     mailbox.systemEnqueue(receiver.self(), message);
-    registerForExecution(mailbox, false, true);
+    registerForExecution(mailbox, /* hasMessageHint= */ false, /* hasSystemMessageHint= */ true);
   }
 
   /**

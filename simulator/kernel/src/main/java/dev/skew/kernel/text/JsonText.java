@@ -55,7 +55,7 @@ public final class JsonText {
 
   public static byte[] utf8(Object value) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    write(bytes, value, false);
+    write(bytes, value, /* isIndented= */ false);
     return bytes.toByteArray();
   }
 

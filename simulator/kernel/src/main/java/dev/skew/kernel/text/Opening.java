@@ -71,7 +71,7 @@ public final class Opening {
 
   /** Adds an action that the details describe. The most important one comes first. */
   public void fix(String text) {
-    actions.add(new Action(text, "", true));
+    actions.add(new Action(text, "", /* isFix= */ true));
   }
 
   /** Adds an action that the report names nowhere else. */
@@ -80,7 +80,7 @@ public final class Opening {
   }
 
   public void step(String text, String command) {
-    actions.add(new Action(text, command, false));
+    actions.add(new Action(text, command, /* isFix= */ false));
   }
 
   public void add(Action action) {
@@ -109,7 +109,7 @@ public final class Opening {
       if (!each.isFix() || fixes < maxFixes) {
         shown.add(each);
       } else if (fixes == maxFixes) {
-        shown.add(new Action("See below for " + hidden + " more.", "", true));
+        shown.add(new Action("See below for " + hidden + " more.", "", /* isFix= */ true));
       }
       fixes += each.isFix() ? 1 : 0;
     }

@@ -29,7 +29,7 @@ public record Timestamp(
     boolean isTwelveHour,
     String until) {
 
-  public static final Timestamp NONE = new Timestamp(null, null, "", false, "");
+  public static final Timestamp NONE = new Timestamp(null, null, "", /* isTwelveHour= */ false, "");
 
   /** Unix time in seconds, milliseconds, microseconds or nanoseconds. */
   private static final Pattern UNIX =

@@ -41,14 +41,14 @@ public record WrittenDate(int year, int month, int day, boolean isOrderUnknown) 
   private static final List<Format> FORMATS =
       List.of(
           Format.of("(?<y>\\d{4})[-/.](?<m>\\d\\d?)[-/.](?<d>\\d\\d?)", false),
-          Format.of(YEAR + "(?<m>[01]\\d)(?<d>[0-3]\\d)", false),
+          Format.of(YEAR + "(?<m>[01]\\d)(?<d>[0-3]\\d)", /* isOrderUnknown= */ false),
           Format.of(
               "(?<d>\\d\\d?)\\. ?(?<m>\\d\\d?)\\. ?(?<y>\\d{4}|\\d\\d(?= +\\d\\d?:|$))", false),
           Format.of("(?<m>\\d\\d?)[-/](?<d>\\d\\d?)[-/](?<y>\\d{4}|\\d\\d)", true),
-          Format.of(YEAR + "[- ]" + MONTH + "[- ]" + DAY, false),
-          Format.of(DAY + "[-/]" + MONTH + "[-/](?<y>\\d{4}|\\d\\d)", false),
-          Format.of(MONTH + " " + DAY + LAST_DAY + ",? " + YEAR, false),
-          Format.of(DAY + LAST_DAY + " " + MONTH + ",? " + YEAR, false),
+          Format.of(YEAR + "[- ]" + MONTH + "[- ]" + DAY, /* isOrderUnknown= */ false),
+          Format.of(DAY + "[-/]" + MONTH + "[-/](?<y>\\d{4}|\\d\\d)", /* isOrderUnknown= */ false),
+          Format.of(MONTH + " " + DAY + LAST_DAY + ",? " + YEAR, /* isOrderUnknown= */ false),
+          Format.of(DAY + LAST_DAY + " " + MONTH + ",? " + YEAR, /* isOrderUnknown= */ false),
           Format.of(DAY + "\\.?[- ](?:of )?" + MONTH + "(?:,? " + YEAR + ")?", false),
           Format.of(MONTH + " +" + DAY + "(?!:\\d)(?:,? " + YEAR + ")?", false),
           Format.of("(?<m>\\d\\d?)/(?<d>\\d\\d?)(?<y>)(?=,? +\\d\\d?:\\d\\d)", true));

@@ -70,13 +70,13 @@ public final class YamlTree {
   /** Returns the root, or reports a problem and returns null if the text is empty or invalid. */
   public static @Nullable Node read(String text, Kind kind, Problems problems) {
     problems.setText(text);
-    List<Node> roots = new YamlTree(kind, problems, false, new Size()).roots(text);
+    List<Node> roots = new YamlTree(kind, problems, /* isStream= */ false, new Size()).roots(text);
     return roots.isEmpty() ? null : roots.get(0);
   }
 
   /** The roots of all documents; none if the text is empty or a problem was reported. */
   static List<Node> readAll(String text, Kind kind, Problems problems, Size size) {
-    return new YamlTree(kind, problems, true, size).roots(text);
+    return new YamlTree(kind, problems, /* isStream= */ true, size).roots(text);
   }
 
   private List<Node> roots(String text) {

@@ -161,7 +161,7 @@ public final class YamlValue {
 
   /** The entries, if this is a map. Reports nothing. */
   public Map<String, YamlValue> peekEntries() {
-    return collect(false, (value, message) -> {});
+    return collect(/* inOrder= */ false, (value, message) -> {});
   }
 
   /** The keys of this map that repeat an earlier one. Reports nothing. */
@@ -224,12 +224,12 @@ public final class YamlValue {
    * that the real servers read; the map's own entries take precedence.
    */
   public Map<String, YamlValue> entries() {
-    return collect(false, YamlValue::reject);
+    return collect(/* inOrder= */ false, YamlValue::reject);
   }
 
   /** The {@link #entries}, except that a merge overrides the keys before it, as in go-yaml v2. */
   public Map<String, YamlValue> entriesInMergeOrder() {
-    return collect(true, YamlValue::reject);
+    return collect(/* inOrder= */ true, YamlValue::reject);
   }
 
   Map<String, YamlValue> collect(boolean inOrder, BiConsumer<YamlValue, String> errors) {

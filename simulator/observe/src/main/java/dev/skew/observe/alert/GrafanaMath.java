@@ -113,11 +113,11 @@ record GrafanaMath(Function<String, GrafanaValue> inputs, Runnable onAssumedJoin
       throw new UnsupportedRuleException("math on different time ranges is not supported");
     }
     if (left.query().equals(right.query())) {
-      return new Join("", false);
+      return new Join("", /* isRightWider= */ false);
     }
     if (left.labels().isEmpty() && right.labels().isEmpty()) {
       onAssumedJoin.run();
-      return new Join("", false);
+      return new Join("", /* isRightWider= */ false);
     }
     boolean isRightWider = !isSubset(right, left);
     if (isRightWider && !isSubset(left, right)) {

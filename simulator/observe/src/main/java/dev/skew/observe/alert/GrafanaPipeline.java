@@ -183,7 +183,7 @@ final class GrafanaPipeline {
       }
       unrecovered = input.number() + " unless (" + passing(input, recovery, false) + ")";
     }
-    return input.test(passing(input, conditions.get(0).at("evaluator"), false));
+    return input.test(passing(input, conditions.get(0).at("evaluator"), /* sortsRange= */ false));
   }
 
   private static String passing(
@@ -252,8 +252,8 @@ final class GrafanaPipeline {
     return GrafanaValue.of(data, shape)
         .test(
             type.matches("[gl]te?")
-                ? passing(GrafanaValue.of(extreme, shape), evaluator, true)
-                : "max(" + passing(reduced, evaluator, true) + ")");
+                ? passing(GrafanaValue.of(extreme, shape), evaluator, /* sortsRange= */ true)
+                : "max(" + passing(reduced, evaluator, /* sortsRange= */ true) + ")");
   }
 
   private static double number(String text) {

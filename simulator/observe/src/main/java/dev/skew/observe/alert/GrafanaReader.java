@@ -71,7 +71,7 @@ final class GrafanaReader {
         notes.skip(rule.textAt("title"), rule, e);
       }
     }
-    long interval = GroupReader.duration(fields, "interval", true);
+    long interval = GroupReader.duration(fields, "interval", /* allowsDecimals= */ true);
     return new RuleGroup(
         file,
         name,
@@ -117,8 +117,8 @@ final class GrafanaReader {
     return new Rule.Alerting(
         title,
         expression,
-        GroupReader.duration(fields, "for", false),
-        GroupReader.duration(fields, keep, false),
+        GroupReader.duration(fields, "for", /* allowsDecimals= */ false),
+        GroupReader.duration(fields, keep, /* allowsDecimals= */ false),
         labels,
         templates.annotations(entries(fields, "annotations")),
         fields);

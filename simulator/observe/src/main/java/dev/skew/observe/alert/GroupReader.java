@@ -225,7 +225,7 @@ final class GroupReader {
       return recording(fields, labels, expression);
     }
     String name = text(fields, "alert");
-    RuleTemplates templates = new RuleTemplates(name, notes, false, text -> text);
+    RuleTemplates templates = new RuleTemplates(name, notes, /* isLenient= */ false, text -> text);
     Map<String, AlertTemplate> texts = templates.labels(labels);
     Map<String, AlertTemplate> annotations = templates.annotations(labels(fields, "annotations"));
     long forMillis = duration(fields, "for");

@@ -36,7 +36,7 @@ public record RuleGroup(
       long queryOffsetMillis,
       int limit,
       List<Rule> rules) {
-    this(file, name, intervalMillis, queryOffsetMillis, limit, rules, true);
+    this(file, name, intervalMillis, queryOffsetMillis, limit, rules, /* statesInterval= */ true);
   }
 
   /** The alerting rules of some groups, in file order. */

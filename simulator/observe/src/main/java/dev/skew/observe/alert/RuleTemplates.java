@@ -25,11 +25,11 @@ record RuleTemplates(
       Pattern.compile("\\b((path|query|crlf|quotes|json|html)Escape|parseDurationTime)\\b");
 
   Map<String, AlertTemplate> labels(Map<String, YamlValue> values) {
-    return read(values, true);
+    return read(values, /* isLabel= */ true);
   }
 
   Map<String, AlertTemplate> annotations(Map<String, YamlValue> values) {
-    return read(values, false);
+    return read(values, /* isLabel= */ false);
   }
 
   private Map<String, AlertTemplate> read(Map<String, YamlValue> values, boolean isLabel) {

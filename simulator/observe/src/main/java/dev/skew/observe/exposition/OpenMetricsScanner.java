@@ -98,7 +98,7 @@ final class OpenMetricsScanner {
 
   /** Reads {@code a{b="c"}} or {@code {"a.b","c.d"="e"}} as alternating names and values. */
   List<String> series() throws SyntaxException {
-    return series(false);
+    return series(/* isLoose= */ false);
   }
 
   /**
@@ -106,7 +106,7 @@ final class OpenMetricsScanner {
    * label.
    */
   List<String> looseSeries() throws SyntaxException {
-    return series(true);
+    return series(/* isLoose= */ true);
   }
 
   void skipSpaces() {
@@ -126,12 +126,12 @@ final class OpenMetricsScanner {
     List<String> labels = new ArrayList<>();
     boolean isNamed = !line.startsWith("{", position);
     if (isNamed) {
-      labels.addAll(List.of(Labels.NAME, name("a metric name", true)));
+      labels.addAll(List.of(Labels.NAME, name("a metric name", /* allowColons= */ true)));
     }
     boolean hasBraces = skip("{", isLoose);
     while (hasBraces && !skip("}", isLoose)) {
       boolean isQuoted = skip("\"");
-      String name = isQuoted ? quotedName() : name("a label name or '}'", false);
+      String name = isQuoted ? quotedName() : name("a label name or '}'", /* allowColons= */ false);
       if (isQuoted && !isNamed && !line.startsWith("=", position)) {
         labels.addAll(List.of(Labels.NAME, name));
         isNamed = true;

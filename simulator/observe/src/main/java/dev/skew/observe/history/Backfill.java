@@ -263,7 +263,7 @@ final class Backfill {
                 labels,
                 new RegularPast.Times(millisAt(unbroken - 1), interval, unbroken),
                 atMillis -> values[(int) ((lastMillis - atMillis) / interval)],
-                false);
+                /* neverFalls= */ false);
       }
       return view;
     }

@@ -18,7 +18,7 @@ public record HealthyMotion(boolean accumulates, double range) {
   public static final HealthyMotion COUNTER = new HealthyMotion(true, Double.POSITIVE_INFINITY);
 
   /** Assumed for a gauge that the healthy run lacks, so that every change of it counts. */
-  public static final HealthyMotion CONSTANT = new HealthyMotion(false, 0);
+  public static final HealthyMotion CONSTANT = new HealthyMotion(/* accumulates= */ false, 0);
 
   /** By name, the motion of the selected metrics of a complete run, except for histograms. */
   public static Map<String, HealthyMotion> in(HealthyRun run, Predicate<String> isSelected) {

@@ -132,7 +132,7 @@ public final class ScrapedHistory implements SeriesSource {
    * past, and the run as its continuation.
    */
   public void addBehind(ScrapeTarget target, ScheduledMetrics schedule, Scraper scraper) {
-    addPast(target, schedule, scraper, true);
+    addPast(target, schedule, scraper, /* hasSeams= */ true);
   }
 
   private Optional<List<MetricHistory>> addPast(
@@ -240,7 +240,7 @@ public final class ScrapedHistory implements SeriesSource {
     kept.forEach(each -> index.add(each, end));
     report.forEach(
         (labels, value) -> {
-          RegularPast past = new RegularPast(labels, times, at -> value, true);
+          RegularPast past = new RegularPast(labels, times, at -> value, /* neverFalls= */ true);
           index.add(past, end);
           join.accept(past, Behavior.FLUCTUATING);
         });

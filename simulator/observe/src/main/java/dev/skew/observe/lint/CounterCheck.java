@@ -36,7 +36,7 @@ final class CounterCheck implements RuleLint.Check {
         .filter(each -> ExprTrees.isCall(each, RATES))
         .forEach(each -> checkRate(each, findings));
     if (rule instanceof Rule.Alerting) {
-      checkCondition(rule.expression(), true, findings);
+      checkCondition(rule.expression(), /* isSole= */ true, findings);
     }
   }
 
@@ -89,7 +89,7 @@ final class CounterCheck implements RuleLint.Check {
   private static void checkCondition(Expr condition, boolean isSole, FindingCollector findings) {
     if (condition.withoutParens() instanceof Binary set && set.operator().isSet()) {
       if (set.operator() == BinaryOperator.OR) {
-        set.children().forEach(each -> checkCondition(each, false, findings));
+        set.children().forEach(each -> checkCondition(each, /* isSole= */ false, findings));
       } else if (ExprTrees.walk(set.left()).anyMatch(ExprTrees::isDivision)) {
         // Other operands of "and", such as "requests_total > 100", are guards that may stay true.
         checkCondition(set.left(), isSole, findings);

@@ -34,7 +34,7 @@ public record Finding(
   }
 
   public Finding(LintKind kind, Problem problem, String suggestion, boolean isNote, Effect effect) {
-    this(kind, problem, suggestion, isNote, effect, false);
+    this(kind, problem, suggestion, isNote, effect, /* maySilence= */ false);
   }
 
   /** The name of the check, in kebab-case. */

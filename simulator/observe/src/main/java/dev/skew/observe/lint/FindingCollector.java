@@ -95,7 +95,7 @@ final class FindingCollector {
   }
 
   void add(LintKind check, Effect effect, Problem problem, String suggestion) {
-    findings.add(new Finding(check, problem, suggestion, false, effect));
+    findings.add(new Finding(check, problem, suggestion, /* isNote= */ false, effect));
   }
 
   void add(Finding finding) {
@@ -104,12 +104,12 @@ final class FindingCollector {
 
   /** Adds a finding about a part that returns no series, unless something unusual is the case. */
   void addLikelyEmpty(LintKind check, Expr where, String reason, String suggestion) {
-    suspect(where, new Flaw(check, reason, suggestion), false);
+    suspect(where, new Flaw(check, reason, suggestion), /* isNote= */ false);
   }
 
   /** Adds a guess that a part returns no series. */
   void noteLikelyEmpty(LintKind check, Expr where, String reason, String suggestion) {
-    suspect(where, new Flaw(check, reason, suggestion), true);
+    suspect(where, new Flaw(check, reason, suggestion), /* isNote= */ true);
   }
 
   private void suspect(Expr where, Flaw flaw, boolean isNote) {
@@ -135,7 +135,7 @@ final class FindingCollector {
   void note(LintKind check, String field, int offset, String reason, String suggestion) {
     Problem problem = locator.problem(field, offset, reason);
     if (problem != null) {
-      findings.add(new Finding(check, problem, suggestion, true, Effect.NONE));
+      findings.add(new Finding(check, problem, suggestion, /* isNote= */ true, Effect.NONE));
     }
   }
 }

@@ -147,7 +147,7 @@ final class GaugeCheck implements RuleLint.Check {
         && ExprTrees.labelsUsed(rule.expression()).noneMatch(states.label()::equals)) {
       findings.add(
           LintKind.ALWAYS_TRUE,
-          findings.effectOf(binary, true),
+          findings.effectOf(binary, /* isAlwaysTrue= */ true),
           binary,
           "is always true: %s has a series for each %s, and all but one are 0"
               .formatted(selector.metric(), states.label()),

@@ -25,12 +25,12 @@ record Range(double min, double max, String reason, Basis basis, boolean isFlawe
   static final Range ALL = of(-INFINITY, INFINITY, "");
 
   /** The range of an expression that returns no series. */
-  static final Range EMPTY = new Range(INFINITY, -INFINITY, "", Basis.OTHER, true);
+  static final Range EMPTY = new Range(INFINITY, -INFINITY, "", Basis.OTHER, /* isFlawed= */ true);
 
   private static final MathContext SHOWN_DIGITS = new MathContext(5);
 
   static Range of(double min, double max, String reason) {
-    return new Range(min, max, reason, Basis.OTHER, false);
+    return new Range(min, max, reason, Basis.OTHER, /* isFlawed= */ false);
   }
 
   static Range exactly(double value) {
@@ -66,7 +66,7 @@ record Range(double min, double max, String reason, Basis basis, boolean isFlawe
   }
 
   Range flawed() {
-    return new Range(min, max, reason, basis, true);
+    return new Range(min, max, reason, basis, /* isFlawed= */ true);
   }
 
   Range negated() {

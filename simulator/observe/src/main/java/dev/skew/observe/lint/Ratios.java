@@ -36,7 +36,7 @@ record Ratios(LintContext context, RangeAnalysis ranges, Health health) {
   record Part(List<LabelMatcher> narrowing, boolean isWhole) {
 
     private Part smaller() {
-      return new Part(narrowing, false);
+      return new Part(narrowing, /* isWhole= */ false);
     }
   }
 
@@ -165,7 +165,7 @@ record Ratios(LintContext context, RangeAnalysis ranges, Health health) {
         && sum.children().stream().allMatch(each -> ranges.of(each).min() >= 0)) {
       return part(part, sum.left(), rulesDeep)
           .or(() -> part(part, sum.right(), rulesDeep))
-          .map(found -> new Part(List.of(), false));
+          .map(found -> new Part(List.of(), /* isWhole= */ false));
     }
     if (part instanceof Aggregate one && whole instanceof Aggregate other) {
       return part(one, other, rulesDeep);
@@ -255,7 +255,7 @@ record Ratios(LintContext context, RangeAnalysis ranges, Health health) {
     return Optional.of(
         isSame && !isBucket
             ? new Part(narrowing, !narrowing.isEmpty())
-            : new Part(List.of(), false));
+            : new Part(List.of(), /* isWhole= */ false));
   }
 
   private Optional<Part> recordedPart(VectorSelector part, VectorSelector whole, int rulesDeep) {

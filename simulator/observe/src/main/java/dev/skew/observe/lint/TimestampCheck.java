@@ -87,7 +87,7 @@ final class TimestampCheck implements RuleLint.Check {
           ExprEdits.binary(/* left= */ age.right(), age.operator(), /* right= */ age.left());
       findings.add(
           CHECK,
-          findings.effectOf(binary, true),
+          findings.effectOf(binary, /* isAlwaysTrue= */ true),
           age,
           time.name() + " lies in the future, so the difference is negative",
           findings.replacing(age, swapped));

@@ -48,7 +48,7 @@ public final class Dispatch {
   /** Adds firings with what Alertmanager received of them; see {@link Downtime#asReceived}. */
   public Dispatch add(List<Firing> added, List<AlertTransition> received) {
     firings.addAll(added);
-    received.forEach(each -> inputs.add(new Input(each, false)));
+    received.forEach(each -> inputs.add(new Input(each, /* onlyInhibits= */ false)));
     return this;
   }
 

@@ -50,7 +50,7 @@ final class MatcherParser {
   /** Unlike in Prometheus 3, {@code .} does not match a newline. */
   static LabelMatcher matcher(Kind kind, String name, String value) {
     try {
-      return LabelMatcher.of(kind, name, value, false);
+      return LabelMatcher.of(kind, name, value, /* dotAll= */ false);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException("invalid regular expression: " + e.getMessage(), e);
     }

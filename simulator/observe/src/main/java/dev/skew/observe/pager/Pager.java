@@ -133,8 +133,8 @@ public final class Pager {
   private Optional<Page> notify(Key key, AlertGroup group, long atMillis) {
     List<Page.Alert> alerts =
         group.flush().stream().filter(alert -> !isMuted(alert.labels(), atMillis)).toList();
-    Set<Labels> stillFiring = labels(alerts, true);
-    Set<Labels> resolved = labels(alerts, false);
+    Set<Labels> stillFiring = labels(alerts, /* isFiring= */ true);
+    Set<Labels> resolved = labels(alerts, /* isFiring= */ false);
     if (alerts.isEmpty()
         || downtime.isDown(Downtime.Server.ALERTMANAGER, atMillis)
         || routing.whyBlocked(key.route(), atMillis).isPresent()

@@ -25,11 +25,11 @@ public record Receiver(
   }
 
   public Receiver(String name, List<Integration> integrations, Labels labels) {
-    this(name, integrations, labels, false);
+    this(name, integrations, labels, /* isPager= */ false);
   }
 
   Receiver asPager() {
-    return new Receiver(name, integrations, labels, true);
+    return new Receiver(name, integrations, labels, /* isPager= */ true);
   }
 
   /** Whether this receiver has any integration. */

@@ -52,7 +52,7 @@ public record Route(
 
     /** The Alertmanager defaults. */
     static final Grouping DEFAULT =
-        new Grouping(Set.of(), false, 30_000, 5 * 60_000, 4 * 3_600_000);
+        new Grouping(Set.of(), /* isByAll= */ false, 30_000, 5 * 60_000, 4 * 3_600_000);
 
     public Labels of(Labels alert) {
       return isByAll ? alert : alert.keeping(labels);

@@ -24,7 +24,7 @@ public final class RoutingBranches {
   public static final String OUTSIDE = "(outside these resources)";
 
   /** The grouping of a route that sets nothing, until its branch is joined to a base. */
-  static final Grouping UNSET = new Grouping(Set.of(), false, -1, -1, -1);
+  static final Grouping UNSET = new Grouping(Set.of(), /* isByAll= */ false, -1, -1, -1);
 
   private int routeCount;
 

@@ -189,7 +189,7 @@ final class RoutingReader {
         routeCount++,
         receiver,
         Matchers.read(fields, ""),
-        GoYaml.bool(fields.get("continue"), false),
+        GoYaml.bool(fields.get("continue"), /* absent= */ false),
         grouping,
         intervals(items(fields, "mute_time_intervals")),
         intervals(items(fields, "active_time_intervals")),

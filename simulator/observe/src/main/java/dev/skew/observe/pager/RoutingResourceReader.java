@@ -56,7 +56,7 @@ final class RoutingResourceReader {
     Receiver outside =
         new Receiver(
             RoutingBranches.OUTSIDE,
-            List.of(new Receiver.Integration(IntegrationType.WEBHOOK, true)));
+            List.of(new Receiver.Integration(IntegrationType.WEBHOOK, /* sendsResolved= */ true)));
     return RoutingBranches.join(
         RoutingBranches.base(outside, List.of(resources.get(0).problem(0, LIMITS))),
         branches,
@@ -151,7 +151,7 @@ final class RoutingResourceReader {
         routeCount++,
         receiver,
         matchers(route, "matchers"),
-        GoYaml.bool(route.at("continue"), false),
+        GoYaml.bool(route.at("continue"), /* absent= */ false),
         grouping,
         intervalsOf(route, "muteTimeIntervals"),
         intervalsOf(route, "activeTimeIntervals"),
@@ -204,7 +204,7 @@ final class RoutingResourceReader {
     }
     String type = matcher.textAt("matchType");
     if (type.isEmpty()) {
-      return GoYaml.bool(matcher.at("regex"), false)
+      return GoYaml.bool(matcher.at("regex"), /* absent= */ false)
           ? LabelMatcher.Kind.MATCH
           : LabelMatcher.Kind.EQUAL;
     }

@@ -24,10 +24,10 @@ final class BinaryOperation {
       return scalars(one.values(), other.values());
     }
     if (left instanceof Vector vector && right instanceof Scalar scalar) {
-      return vectorAndScalar(vector, scalar.values(), true);
+      return vectorAndScalar(vector, scalar.values(), /* isVectorLeft= */ true);
     }
     if (left instanceof Scalar scalar && right instanceof Vector vector) {
-      return vectorAndScalar(vector, scalar.values(), false);
+      return vectorAndScalar(vector, scalar.values(), /* isVectorLeft= */ false);
     }
     Vector one = (Vector) left;
     Vector other = (Vector) right;

@@ -28,9 +28,9 @@ final class ColumnBuilder {
   /** Adds derived values, dropping the metric name of the source. */
   void addDroppingName(Column source, double[] values) {
     if (delaysNames) {
-      add(source.labels(), values, true);
+      add(source.labels(), values, /* dropsName= */ true);
     } else {
-      add(source.labels().withoutName(), values, false);
+      add(source.labels().withoutName(), values, /* dropsName= */ false);
     }
   }
 

@@ -41,8 +41,8 @@ public final class Durations {
     int position = 0;
     int nextUnit = 0;
     while (position < text.length()) {
-      int digitsEnd = endOf(text, position, true);
-      int unitEnd = endOf(text, digitsEnd, false);
+      int digitsEnd = endOf(text, position, /* digits= */ true);
+      int unitEnd = endOf(text, digitsEnd, /* digits= */ false);
       int unit = unitAt(text.substring(digitsEnd, unitEnd), nextUnit);
       if (digitsEnd == position || unit < 0) {
         throw new IllegalArgumentException("not a valid duration string: " + Quotes.quote(text));

@@ -180,7 +180,7 @@ public sealed interface Expr {
    */
   record Grouping(List<String> labels, boolean isWithout) {
 
-    static final Grouping ALL = new Grouping(List.of(), false);
+    static final Grouping ALL = new Grouping(List.of(), /* isWithout= */ false);
 
     public Grouping {
       labels = List.copyOf(labels);

@@ -124,7 +124,7 @@ final class Lexer {
       }
       default -> {
         if (isLetter(c)) {
-          int end = endOfWord(false);
+          int end = endOfWord(/* allowColons= */ false);
           add(Kind.IDENTIFIER, text.substring(position, end), end);
         } else {
           error(position, "unexpected character inside braces: " + character(position));
@@ -210,7 +210,7 @@ final class Lexer {
   }
 
   private void word() {
-    int end = endOfWord(true);
+    int end = endOfWord(/* allowColons= */ true);
     String word = text.substring(position, end);
     String lower = word.toLowerCase(Locale.ROOT);
     if (KEYWORDS.contains(lower)) {
@@ -304,7 +304,7 @@ final class Lexer {
   }
 
   private boolean isWordCharAt(int at) {
-    return at < text.length() && isWordChar(text.charAt(at), false);
+    return at < text.length() && isWordChar(text.charAt(at), /* allowColons= */ false);
   }
 
   private void string(char quote) {
@@ -386,6 +386,6 @@ final class Lexer {
     if (name == null || name.isEmpty() || !isLetter(name.charAt(0))) {
       return false;
     }
-    return name.chars().allMatch(c -> isWordChar((char) c, false));
+    return name.chars().allMatch(c -> isWordChar((char) c, /* allowColons= */ false));
   }
 }

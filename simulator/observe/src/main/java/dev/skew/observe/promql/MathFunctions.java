@@ -120,7 +120,7 @@ final class MathFunctions {
   /** Returns the evaluation times as a series without labels. */
   static Vector times(Steps steps, Evaluator evaluator) {
     ColumnBuilder columns = evaluator.newColumns();
-    columns.add(Labels.EMPTY, seconds(steps), false);
+    columns.add(Labels.EMPTY, seconds(steps), /* dropsName= */ false);
     return columns.build();
   }
 

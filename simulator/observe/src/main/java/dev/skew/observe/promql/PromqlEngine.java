@@ -168,10 +168,10 @@ public final class PromqlEngine {
     if (vector.columns().stream().noneMatch(Column::dropsName)) {
       return vector;
     }
-    ColumnBuilder columns = new ColumnBuilder(false);
+    ColumnBuilder columns = new ColumnBuilder(/* delaysNames= */ false);
     for (Column each : vector.columns()) {
       Labels labels = each.dropsName() ? each.labels().withoutName() : each.labels();
-      columns.add(labels, each.values(), false);
+      columns.add(labels, each.values(), /* dropsName= */ false);
     }
     return columns.build();
   }

@@ -40,7 +40,7 @@ public record PromqlOptions(
 
   /** Returns the Prometheus defaults. */
   public static PromqlOptions of(Mode mode) {
-    return new PromqlOptions(mode, false, 300_000, 60_000, Limits.DEFAULT);
+    return new PromqlOptions(mode, /* delaysNames= */ false, 300_000, 60_000, Limits.DEFAULT);
   }
 
   public PromqlOptions withDelayedNames() {

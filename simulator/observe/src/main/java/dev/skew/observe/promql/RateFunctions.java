@@ -11,15 +11,15 @@ final class RateFunctions {
   private RateFunctions() {}
 
   static RangeFunction rate(Mode mode) {
-    return window -> extrapolated(window, mode, true, true);
+    return window -> extrapolated(window, mode, /* isCounter= */ true, /* isPerSecond= */ true);
   }
 
   static RangeFunction increase(Mode mode) {
-    return window -> extrapolated(window, mode, true, false);
+    return window -> extrapolated(window, mode, /* isCounter= */ true, /* isPerSecond= */ false);
   }
 
   static RangeFunction delta(Mode mode) {
-    return window -> extrapolated(window, mode, false, false);
+    return window -> extrapolated(window, mode, /* isCounter= */ false, /* isPerSecond= */ false);
   }
 
   private static double extrapolated(
@@ -56,11 +56,11 @@ final class RateFunctions {
   }
 
   static double irate(Window window) {
-    return instant(window, true);
+    return instant(window, /* isRate= */ true);
   }
 
   static double idelta(Window window) {
-    return instant(window, false);
+    return instant(window, /* isRate= */ false);
   }
 
   private static double instant(Window window, boolean isRate) {

@@ -41,7 +41,7 @@ final class SampleCache {
       Samples samples = new Samples(256);
       each.read(fromMillis, toMillis, samples);
       budget.addSamples(samples.size() - samples.pastSize());
-      series.add(new SeriesSamples(each.labels(), samples, false));
+      series.add(new SeriesSamples(each.labels(), samples, /* dropsName= */ false));
     }
     cached.add(new Read(fromMillis, toMillis, series));
     return series;

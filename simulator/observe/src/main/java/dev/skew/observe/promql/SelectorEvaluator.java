@@ -62,7 +62,7 @@ final class SelectorEvaluator {
       budget.checkDeadline();
       double[] values = newest(each.samples(), selector.shift(), steps, part);
       if (!Column.isEmpty(values)) {
-        columns.add(new Column(each.labels(), values, false));
+        columns.add(new Column(each.labels(), values, /* dropsName= */ false));
       }
     }
     return new Vector(columns);

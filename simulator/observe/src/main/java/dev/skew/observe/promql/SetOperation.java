@@ -26,7 +26,7 @@ final class SetOperation {
   Vector apply(Vector left, Vector right, int steps) {
     if (operator == BinaryOperator.OR) {
       left.columns().forEach(each -> columns.add(each.labels(), each.values(), each.dropsName()));
-      keep(right, present(left, steps), false);
+      keep(right, present(left, steps), /* keepMatched= */ false);
     } else {
       keep(left, present(right, steps), operator == BinaryOperator.AND);
     }

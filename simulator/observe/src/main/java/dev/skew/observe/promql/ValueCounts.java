@@ -23,7 +23,7 @@ final class ValueCounts {
         count(each.values(), group.labels(), label, counts);
       }
     }
-    counts.forEach((labels, values) -> columns.add(labels, values, false));
+    counts.forEach((labels, values) -> columns.add(labels, values, /* dropsName= */ false));
   }
 
   private static void count(

@@ -58,8 +58,8 @@ record CatalogStatements(List<Table> tables) {
     return new SqlAnswer(
         names.stream().map(name -> new Column(name, "VARCHAR")).toList(),
         rows,
-        false,
-        false,
+        /* isCut= */ false,
+        /* isVertical= */ false,
         List.of());
   }
 }

@@ -59,7 +59,7 @@ public final class LabelMatcher {
    * @throws IllegalArgumentException if the regular expression is invalid
    */
   public static LabelMatcher of(Kind kind, String name, String value) {
-    return of(kind, name, value, true);
+    return of(kind, name, value, /* dotAll= */ true);
   }
 
   /**

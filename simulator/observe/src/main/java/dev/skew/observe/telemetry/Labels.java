@@ -185,12 +185,12 @@ public final class Labels implements Comparable<Labels> {
   }
 
   public Labels without(Collection<String> names) {
-    return filtered(names, false);
+    return filtered(names, /* kept= */ false);
   }
 
   /** Returns a copy with only the named labels. */
   public Labels keeping(Collection<String> names) {
-    return filtered(names, true);
+    return filtered(names, /* kept= */ true);
   }
 
   private Labels filtered(Collection<String> names, boolean kept) {

@@ -16,7 +16,7 @@ public record ScrapeSettings(
 
   /** Every 15 s, as in the example configuration of Prometheus. */
   public static final ScrapeSettings DEFAULT =
-      new ScrapeSettings(15 * SimTime.SECOND, 10 * SimTime.SECOND, 0, true);
+      new ScrapeSettings(15 * SimTime.SECOND, 10 * SimTime.SECOND, 0, /* normalizesBounds= */ true);
 
   public ScrapeSettings {
     if (intervalNanos < SimTime.MILLISECOND || intervalNanos % SimTime.MILLISECOND != 0) {

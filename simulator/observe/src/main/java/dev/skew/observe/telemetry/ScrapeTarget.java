@@ -45,7 +45,7 @@ public record ScrapeTarget(
                 labels,
                 settings.intervalNanos(),
                 settings.timeoutNanos(),
-                false,
+                /* honorLabels= */ false,
                 Optional.empty()));
   }
 }

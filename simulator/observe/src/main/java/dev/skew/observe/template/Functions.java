@@ -53,12 +53,12 @@ final class Functions {
 
   private static void add(
       String name, Function<Call, Object> body, TemplateFunction.Type... parameters) {
-    ALL.put(name, new TemplateFunction(name, List.of(parameters), false, body));
+    ALL.put(name, new TemplateFunction(name, List.of(parameters), /* isVariadic= */ false, body));
   }
 
   private static void addVariadic(
       String name, Function<Call, Object> body, TemplateFunction.Type... parameters) {
-    ALL.put(name, new TemplateFunction(name, List.of(parameters), true, body));
+    ALL.put(name, new TemplateFunction(name, List.of(parameters), /* isVariadic= */ true, body));
   }
 
   /**

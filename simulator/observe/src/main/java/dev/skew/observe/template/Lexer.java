@@ -49,7 +49,7 @@ final class Lexer {
         action(open);
       }
     }
-    tokens.add(new TemplateToken(Kind.END, "", text.length(), true));
+    tokens.add(new TemplateToken(Kind.END, "", text.length(), /* followsSpace= */ true));
     return tokens;
   }
 
@@ -65,7 +65,7 @@ final class Lexer {
     content = trimsNext ? content.stripLeading() : content;
     content = trimsEnd ? content.stripTrailing() : content;
     if (!content.isEmpty()) {
-      tokens.add(new TemplateToken(Kind.TEXT, content, position, false));
+      tokens.add(new TemplateToken(Kind.TEXT, content, position, /* followsSpace= */ false));
     }
   }
 
@@ -73,7 +73,7 @@ final class Lexer {
     if (comment(open)) {
       return;
     }
-    tokens.add(new TemplateToken(Kind.OPEN, OPEN, open, false));
+    tokens.add(new TemplateToken(Kind.OPEN, OPEN, open, /* followsSpace= */ false));
     while (true) {
       int before = position;
       skipSpace();

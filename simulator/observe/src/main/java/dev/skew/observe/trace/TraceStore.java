@@ -86,7 +86,7 @@ public final class TraceStore {
 
   /** All traces, newest first. Other threads may read them. */
   public List<RequestTrace> all() {
-    return search(new Query("", "", 0, false, 0, Long.MAX_VALUE), MAX_SPANS);
+    return search(new Query("", "", 0, /* isError= */ false, 0, Long.MAX_VALUE), MAX_SPANS);
   }
 
   /** The latest trace whose ID starts with some digits. */

@@ -50,12 +50,12 @@ public final class Adoption {
 
   /** Adopts the metric names and label values that the rules select and the profile leaves open. */
   public static Adoption of(List<RuleGroup> groups, MonitoringProfile declared) {
-    return new Adoption(groups, List.of(), declared, true, Model.DEFAULT);
+    return new Adoption(groups, List.of(), declared, /* adopts= */ true, Model.DEFAULT);
   }
 
   /** Adopts nothing. */
   public static Adoption asWritten(List<RuleGroup> groups, MonitoringProfile declared) {
-    return new Adoption(groups, List.of(), declared, false, Model.DEFAULT);
+    return new Adoption(groups, List.of(), declared, /* adopts= */ false, Model.DEFAULT);
   }
 
   /**
@@ -397,7 +397,7 @@ public final class Adoption {
                         Naming.NONE,
                         AdoptedExporters.NONE,
                         List.of(),
-                        false)));
+                        /* isPlanned= */ false)));
   }
 
   /** The user's profile with the names of a group and of the alerts that belong to every group. */

@@ -149,7 +149,7 @@ final class NamingDraft {
     boolean isExported = examples.stream().anyMatch(each -> each.exports(label));
     if (!isExported && !own.equals(label) && examples.get(0).labels().has(own)) {
       if (!wanted.accepts("") && !target.labels().has(own) && isTargetLabel(source, use, own)) {
-        add(new Naming.Step(source, true, own, ALL, WantedValue.ANY));
+        add(new Naming.Step(source, /* isTarget= */ true, own, ALL, WantedValue.ANY));
         rename(source, use, label, wanted, examples);
       }
     } else if (isExported) {
@@ -226,7 +226,7 @@ final class NamingDraft {
   private Optional<Naming.Step> targetStep(
       Source source, String label, WantedValue wanted, ScrapedTarget target) {
     Function<Pattern, Function<String, Naming.Step>> step =
-        from -> to -> new Naming.Step(source, true, label, from, to);
+        from -> to -> new Naming.Step(source, /* isTarget= */ true, label, from, to);
     if (!LabelKinds.isInstance(label) || source.job().equals(ScrapeJob.BLACKBOX)) {
       return wanted.constant().map(step.apply(ALL));
     }
@@ -298,7 +298,7 @@ final class NamingDraft {
             ? wanted.constant()
             : wanted.withSuffix(subjects.stream().map(each -> each.group(1)).toList());
     for (Source each : sourcesToRename(source, listed)) {
-      name.map(to -> new Naming.Step(each, false, label, subject, to))
+      name.map(to -> new Naming.Step(each, /* isTarget= */ false, label, subject, to))
           .filter(step -> isValid(listed, step))
           .ifPresent(this::add);
     }

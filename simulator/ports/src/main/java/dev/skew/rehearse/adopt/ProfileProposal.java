@@ -65,7 +65,7 @@ public record ProfileProposal(
     Scenario system = known.system().orElseThrow();
     ToIntFunction<MonitoringProfile> count =
         each -> testable(Adoption.onSystem(groups, List.of(), system.withMonitoring(each), false));
-    return (adopts ? known : Adoption.onSystem(groups, List.of(), system, true))
+    return (adopts ? known : Adoption.onSystem(groups, List.of(), system, /* adopts= */ true))
         .profileText(Optional.empty())
         .flatMap(yaml -> generated(yaml, count))
         .filter(

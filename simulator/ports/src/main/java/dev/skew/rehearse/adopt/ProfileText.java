@@ -36,7 +36,7 @@ final class ProfileText {
     if (mode != declared.mode()) {
       added.put("promql_mode", mode == Mode.V2 ? 2 : 3);
     }
-    added.put(JOBS, sources(naming, false));
+    added.put(JOBS, sources(naming, /* areServices= */ false));
     YamlBlock services = sources(naming, true).merged(exporters.settings(), "", path -> {});
     if (isPlanned && !services.isEmpty()) {
       added.comment("The services of the automatic plan. With your own scenario, use its names.");

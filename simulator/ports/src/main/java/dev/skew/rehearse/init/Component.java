@@ -98,7 +98,7 @@ public record Component(
   }
 
   private static Component plain(String name, String image, int replicas) {
-    Listener listener = new Listener(List.of(name), List.of(), false);
+    Listener listener = new Listener(List.of(name), List.of(), /* isExposed= */ false);
     return new Component(
         name, "", image, replicas, listener, List.of(), List.of(), Optional.empty());
   }

@@ -146,7 +146,7 @@ public final class Inventory {
 
   /** The components behind {@code [instance.]name[.namespace[.svc.domain]]}, for a caller. */
   public List<Component> resolve(String host, String namespace) {
-    List<Component> local = in(host, namespace, true);
+    List<Component> local = in(host, namespace, /* orUnspecified= */ true);
     if (!local.isEmpty() || !host.contains(".")) {
       return local.isEmpty() && namespace.isEmpty() ? List.copyOf(named(host)) : local;
     }
@@ -158,7 +158,7 @@ public final class Inventory {
     boolean isInternal = isInternal(host) || labels[last].equals("default");
     List<Component> found = in(labels[last - 1], labels[last], isInternal);
     return found.isEmpty() && last == 1 && labels[0].matches(".*-\\d+")
-        ? in(labels[1], namespace, true)
+        ? in(labels[1], namespace, /* orUnspecified= */ true)
         : found;
   }
 

@@ -46,7 +46,7 @@ public record Checklist(Runbook runbook, boolean isTriggered, List<Item> items) 
       Step step, State state, OptionalLong sinceNanos, String problem, boolean isSkipped) {
 
     public Item(Step step, State state, OptionalLong sinceNanos, String problem) {
-      this(step, state, sinceNanos, problem, false);
+      this(step, state, sinceNanos, problem, /* isSkipped= */ false);
     }
 
     Item withState(State other) {

@@ -81,7 +81,7 @@ public final class LinkRecorder implements Onlooker {
       for (NodeId from : peers) {
         peers.stream()
             .filter(to -> !to.equals(from) && !network.canReach(from, to))
-            .forEach(to -> links.add(new TouchedLink(from, to, true, 0, 0)));
+            .forEach(to -> links.add(new TouchedLink(from, to, /* isCut= */ true, 0, 0)));
       }
     }
     return List.copyOf(links);

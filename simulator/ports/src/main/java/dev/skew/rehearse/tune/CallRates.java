@@ -52,7 +52,7 @@ final class CallRates {
   }
 
   double writes(String store) {
-    return flowsTo(store).getOrDefault(new Flow(ANY_ENDPOINT, true), 0.0);
+    return flowsTo(store).getOrDefault(new Flow(ANY_ENDPOINT, /* isWrite= */ true), 0.0);
   }
 
   /** A plan leaves out the workloads that do not run in the middle of the scenario. */

@@ -51,8 +51,8 @@ public record CatalogEntry(
         List.of(),
         Optional.empty(),
         Optional.empty(),
-        false,
-        false,
+        /* stopsWork= */ false,
+        /* settles= */ false,
         List.of());
   }
 

@@ -43,17 +43,17 @@ public record PlannedFault(
         every,
         name,
         1,
-        false,
+        /* hurtsUsers= */ false,
         Optional.empty(),
         Optional.empty());
   }
 
   public static PlannedFault sustained(String name, String description, String command) {
-    return new PlannedFault(name, description, command, true, Optional.empty());
+    return new PlannedFault(name, description, command, /* isSustained= */ true, Optional.empty());
   }
 
   public static PlannedFault once(String name, String description, String command) {
-    return new PlannedFault(name, description, command, false, Optional.empty());
+    return new PlannedFault(name, description, command, /* isSustained= */ false, Optional.empty());
   }
 
   public static PlannedFault repeated(

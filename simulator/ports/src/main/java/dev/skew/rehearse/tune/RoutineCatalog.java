@@ -133,8 +133,8 @@ public final class RoutineCatalog {
             action.needs,
             Optional.empty(),
             Optional.empty(),
-            false,
-            false,
+            /* stopsWork= */ false,
+            /* settles= */ false,
             List.of());
     events.add(
         new CatalogEvent(

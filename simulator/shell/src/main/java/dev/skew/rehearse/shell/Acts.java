@@ -51,7 +51,7 @@ public final class Acts {
   public static Turn of(FaultScript script, Function<Outcome, Turn> then) {
     return act(
         script,
-        false,
+        /* isInjection= */ false,
         outcome ->
             then.apply(expectsResponse(script) && outcome.isUnanswered() ? NO_RESPONSE : outcome));
   }

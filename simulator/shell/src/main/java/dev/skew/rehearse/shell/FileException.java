@@ -21,7 +21,7 @@ public final class FileException extends Exception {
 
   /** An operation that a real host would allow, and Skew does not simulate. */
   public static FileException unsupported(String explanation) {
-    return new FileException(ENOTSUP + " (" + explanation + ")", true);
+    return new FileException(ENOTSUP + " (" + explanation + ")", /* isUnsupported= */ true);
   }
 
   /** Whether a real host would have allowed the operation. */

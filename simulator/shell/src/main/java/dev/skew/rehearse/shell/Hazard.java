@@ -16,12 +16,12 @@ public record Hazard(String target, String action, String consequence, boolean i
 
   /** A command that loses data or can stop the service. */
   public static Hazard serious(String target, String action, String consequence) {
-    return new Hazard(target, action, consequence, true);
+    return new Hazard(target, action, consequence, /* isSerious= */ true);
   }
 
   /** A needless loss that leaves the service intact. */
   public static Hazard minor(String target, String action, String consequence) {
-    return new Hazard(target, action, consequence, false);
+    return new Hazard(target, action, consequence, /* isSerious= */ false);
   }
 
   /** Records a command whose effect Skew does not simulate, and fails with an explanation. */
@@ -29,7 +29,7 @@ public record Hazard(String target, String action, String consequence, boolean i
     String message =
         "%s: not supported in Skew, and left unchanged. On a real system, %s. A drill counts the attempt as harm."
             .formatted(prefix, consequence);
-    return Acts.of(line(false), outcome -> Turn.fail(1, message));
+    return Acts.of(line(/* isSimulated= */ false), outcome -> Turn.fail(1, message));
   }
 
   /** Runs a command whose effect is simulated, and records the damage if it succeeds. */
@@ -37,7 +37,7 @@ public record Hazard(String target, String action, String consequence, boolean i
     return command.andThen(
         answer ->
             answer.exitCode() == 0
-                ? Acts.of(line(true), outcome -> Turn.done(answer))
+                ? Acts.of(line(/* isSimulated= */ true), outcome -> Turn.done(answer))
                 : Turn.done(answer));
   }
 

@@ -18,12 +18,12 @@ public final class Input {
   }
 
   public static Input of(String text) {
-    return new Input(text, false);
+    return new Input(text, /* isTerminal= */ false);
   }
 
   /** The keyboard, from which commands cannot read. */
   public static Input terminal() {
-    return new Input("", true);
+    return new Input("", /* isTerminal= */ true);
   }
 
   public boolean isTerminal() {

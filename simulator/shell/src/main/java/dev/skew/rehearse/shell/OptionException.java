@@ -8,7 +8,7 @@ public final class OptionException extends Exception {
   private final boolean isHelp;
 
   public OptionException(String message) {
-    this(message, false);
+    this(message, /* isHelp= */ false);
   }
 
   OptionException(String message, boolean isHelp) {

@@ -160,7 +160,7 @@ final class OptionReader {
 
   private OptionException help() {
     String page = StandardTools.findPage(options.tool).orElse("see man " + options.tool);
-    return new OptionException(page, true);
+    return new OptionException(page, /* isHelp= */ true);
   }
 
   private OptionException usage(String message) {

@@ -59,7 +59,7 @@ public final class Options {
    * Options as getopt_long reads them: long options can be abbreviated. Usage errors exit with 1.
    */
   public static Options gnu(String tool) {
-    return new Options(tool, Style.GNU, Map.of(), new Settings(1, false, ""));
+    return new Options(tool, Style.GNU, Map.of(), new Settings(1, /* stopsAtOperand= */ false, ""));
   }
 
   /**
@@ -92,7 +92,7 @@ public final class Options {
 
   /** Treats everything from the first operand on as operands, as ssh and xargs do. */
   public Options stopAtOperand() {
-    return with(new Settings(settings.exitCode(), true, settings.numeric()));
+    return with(new Settings(settings.exitCode(), /* stopsAtOperand= */ true, settings.numeric()));
   }
 
   /** Reads {@code -5} as the value 5 of a declared option. */

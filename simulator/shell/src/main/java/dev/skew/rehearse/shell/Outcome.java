@@ -23,12 +23,12 @@ public record Outcome(boolean isDone, String said, boolean isUnanswered) {
 
   /** A refusal, with a reason such as {@code only the trainer can inject faults}. */
   public static Outcome refused(String reason) {
-    return new Outcome(false, reason);
+    return new Outcome(/* isDone= */ false, reason);
   }
 
   /** Derives the outcome from one action's events; the last relevant event wins. */
   public static Outcome of(List<? extends FaultEvent> events) {
-    Outcome outcome = new Outcome(true, "");
+    Outcome outcome = new Outcome(/* isDone= */ true, "");
     for (FaultEvent event : events) {
       if (event instanceof FaultEvent.Refused refused) {
         outcome = refused(refused.reason());
@@ -36,7 +36,7 @@ public record Outcome(boolean isDone, String said, boolean isUnanswered) {
         outcome = new Outcome(answered.done(), answered.answer());
       } else if (event instanceof FaultEvent.Injected injected) {
         String nodes = injected.nodes().stream().map(NodeId::name).collect(joining(", "));
-        outcome = new Outcome(true, nodes, /* isUnanswered= */ true);
+        outcome = new Outcome(/* isDone= */ true, nodes, /* isUnanswered= */ true);
       }
     }
     return outcome;

@@ -69,7 +69,7 @@ public final class ToolSession implements ToolSpec.Session {
 
   /** Stores the output of a process substitution, and returns the action that discards it. */
   public Runnable storePipe(Call call, String path, String text) throws FileException {
-    files.store(call, path, text, false);
+    files.store(call, path, text, /* isAppend= */ false);
     return () -> files.discard(call.host(), path);
   }
 

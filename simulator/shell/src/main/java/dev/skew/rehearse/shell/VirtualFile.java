@@ -48,7 +48,7 @@ public record VirtualFile(
   /** A text file that belongs to root. */
   public static VirtualFile text(String path, long modifiedNanos, Supplier<String> content) {
     LongSupplier size = () -> content.get().getBytes(StandardCharsets.UTF_8).length;
-    return new VirtualFile(path, false, "root", modifiedNanos, size, content);
+    return new VirtualFile(path, /* isDirectory= */ false, "root", modifiedNanos, size, content);
   }
 
   public static VirtualFile directory(String path, long modifiedNanos) {

@@ -194,7 +194,7 @@ public final class VirtualFiles {
       throw new FileException("File exists");
     }
     if (withParents) {
-      makeDirectory(call, parent(absolute), true);
+      makeDirectory(call, parent(absolute), /* withParents= */ true);
     }
     checkCreatable(call, absolute);
     reserve(0, 1);

@@ -40,14 +40,14 @@ public record Server(
       new Server(
           "",
           Health.DEFAULT,
-          false,
+          /* scrapesNeedWorker= */ false,
           Optional.empty(),
-          true,
-          false,
+          /* timesQueue= */ true,
+          /* cancelsWaits= */ false,
           128L << 20,
           Optional.empty(),
           Optional.empty(),
-          false,
+          /* hasEventLoop= */ false,
           Abandoned.WHEN_FINISHED,
           1);
 
@@ -68,7 +68,7 @@ public record Server(
    */
   public record Health(String path, List<Step> calls, boolean counted) {
 
-    public static final Health DEFAULT = new Health("/health", List.of(), false);
+    public static final Health DEFAULT = new Health("/health", List.of(), /* counted= */ false);
 
     public Health {
       calls = List.copyOf(calls);

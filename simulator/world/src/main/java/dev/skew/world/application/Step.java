@@ -31,6 +31,6 @@ public record Step(
 
   /** A single sequential call. */
   public static Step of(String to, double share, boolean optional) {
-    return new Step(to, "", Access.INHERITED, share, optional, 1, false, "");
+    return new Step(to, "", Access.INHERITED, share, optional, 1, /* parallel= */ false, "");
   }
 }

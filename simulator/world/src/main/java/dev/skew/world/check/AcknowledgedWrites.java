@@ -141,8 +141,8 @@ final class AcknowledgedWrites implements Checker {
     if (!isRegister) {
       settledNanos = Math.max(settledNanos, writes.absenceSettledNanos());
     }
-    long missing = times.countAfter(settledNanos, isSettled, true);
-    long unsettled = times.countAfter(settledNanos, isSettled, false) - missing;
+    long missing = times.countAfter(settledNanos, isSettled, /* onlySettled= */ true);
+    long unsettled = times.countAfter(settledNanos, isSettled, /* onlySettled= */ false) - missing;
     if (unsettled > 0) {
       unresolved += unsettled;
       findings.undecided("replicas had not caught up by the end of the run on " + writes.key);

@@ -60,7 +60,7 @@ final class Configuration {
     if (!hasReaders) {
       return this;
     }
-    return withSeen(PastValue.insert(seen, write.produced, overwrittenAt, true));
+    return withSeen(PastValue.insert(seen, write.produced, overwrittenAt, /* overwritten= */ true));
   }
 
   Configuration withSeen(@Nullable PastValue pastValues) {

@@ -70,9 +70,9 @@ final class Counterexample {
       if (call.write != null) {
         written.add(call.write.produced);
       }
-      events.add(new Event(call.startedAt, call, false));
+      events.add(new Event(call.startedAt, call, /* isEnd= */ false));
       if (call.endedAt > 0) {
-        events.add(new Event(call.endedAt, call, true));
+        events.add(new Event(call.endedAt, call, /* isEnd= */ true));
       }
     }
     initial.removeIf(value -> written.contains(value) && !value.equals(KeyLinearizer.ABSENT));

@@ -254,7 +254,7 @@ final class KeyLinearizer {
       }
       if (write.overwrites()) {
         if (shouldTry(write, indeterminateTried)) {
-          found.add(from.apply(write, at, true).markLinearized(write));
+          found.add(from.apply(write, at, /* hasReaders= */ true).markLinearized(write));
           indeterminateTried |= write.indeterminate;
         }
         continue;
@@ -262,10 +262,10 @@ final class KeyLinearizer {
       String expected = expectedBy(write);
       write.onPath = true;
       if (from.state.equals(expected)) {
-        found.add(from.apply(write, at, true).markLinearized(write));
+        found.add(from.apply(write, at, /* hasReaders= */ true).markLinearized(write));
       }
       for (Configuration moved : placeAtEnd(from, expected, at)) {
-        found.add(moved.apply(write, at, true).markLinearized(write));
+        found.add(moved.apply(write, at, /* hasReaders= */ true).markLinearized(write));
       }
       write.onPath = false;
     }

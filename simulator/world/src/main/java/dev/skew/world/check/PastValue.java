@@ -53,7 +53,7 @@ final class PastValue {
       newer.add(at);
     }
     PastValue ended = new PastValue(target.value, target.until, false, target.older);
-    return prepend(newer, new PastValue(produced, target.until, true, ended));
+    return prepend(newer, new PastValue(produced, target.until, /* overwritten= */ true, ended));
   }
 
   /** The latest entry of the value that an operation started at {@code after} may have observed. */
@@ -73,14 +73,14 @@ final class PastValue {
    */
   static boolean hasAsManyOverwritten(
       @Nullable PastValue list, @Nullable PastValue others, String value, long after) {
-    PastValue own = find(list, value, after, true);
-    for (PastValue other = find(others, value, after, true);
+    PastValue own = find(list, value, after, /* onlyOverwritten= */ true);
+    for (PastValue other = find(others, value, after, /* onlyOverwritten= */ true);
         other != null;
-        other = find(other.older, value, after, true)) {
+        other = find(other.older, value, after, /* onlyOverwritten= */ true)) {
       if (own == null || own.until < other.until) {
         return false;
       }
-      own = find(own.older, value, after, true);
+      own = find(own.older, value, after, /* onlyOverwritten= */ true);
     }
     return true;
   }

@@ -222,15 +222,15 @@ final class WriteLog implements HistoryObserver {
     }
     List<KnownWrite> writes = new ArrayList<>(1);
     if (operation instanceof Operation.Put put) {
-      writes.add(new KnownWrite(of(put.key()), put.value(), false, invocation));
+      writes.add(new KnownWrite(of(put.key()), put.value(), /* isDeletion= */ false, invocation));
     } else if (operation instanceof Operation.CompareAndSet write) {
       writes.add(new KnownWrite(of(write.key()), write.value(), false, invocation));
     } else if (operation instanceof Operation.Delete delete) {
       String name = "\0deletion " + invocation.id();
-      writes.add(new KnownWrite(of(delete.key()), name, true, invocation));
+      writes.add(new KnownWrite(of(delete.key()), name, /* isDeletion= */ true, invocation));
     } else if (operation instanceof Operation.Transaction transaction) {
       for (Operation.Put put : transaction.puts()) {
-        writes.add(new KnownWrite(of(put.key()), put.value(), false, invocation));
+        writes.add(new KnownWrite(of(put.key()), put.value(), /* isDeletion= */ false, invocation));
       }
     }
     for (int i = 0; i < writes.size(); i++) {

@@ -26,7 +26,7 @@ public final class TimeSources {
   /** The state of a server under faults. */
   public record Condition(boolean isReachable, long errorNanos) {
 
-    public static final Condition HEALTHY = new Condition(true, 0);
+    public static final Condition HEALTHY = new Condition(/* isReachable= */ true, 0);
   }
 
   private final Map<String, Source> sources = new LinkedHashMap<>();

@@ -36,7 +36,7 @@ public record Timex(
     }
 
     static Loop on(int timeConstant) {
-      return new Loop(true, timeConstant, NOMINAL_TICK_MICROS);
+      return new Loop(/* isEnabled= */ true, timeConstant, NOMINAL_TICK_MICROS);
     }
   }
 

@@ -141,6 +141,6 @@ public interface FaultTargets extends FaultScope {
    */
   record NtpCondition(boolean reachable, Duration serverError) {
 
-    public static final NtpCondition SOUND = new NtpCondition(true, Duration.ZERO);
+    public static final NtpCondition SOUND = new NtpCondition(/* reachable= */ true, Duration.ZERO);
   }
 }

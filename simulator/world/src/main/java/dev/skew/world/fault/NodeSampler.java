@@ -61,8 +61,8 @@ final class NodeSampler {
       case LEADER -> List.of(leaderIn(pool, leader));
       case FOLLOWER -> sampleFrom(followers(pool, leader), 1);
       case FOLLOWERS -> followers(pool, leader).stream().map(Member::id).toList();
-      case MINORITY -> ofEachRole(pool, false);
-      case MAJORITY -> ofEachRole(pool, true);
+      case MINORITY -> ofEachRole(pool, /* majority= */ false);
+      case MAJORITY -> ofEachRole(pool, /* majority= */ true);
       case REST -> throw new SelectionRefusedException(Refusal.REST_OUTSIDE_LINK.with());
     };
   }

@@ -57,7 +57,7 @@ public enum Refusal implements ReasonCode {
 
   /** Rejects an unknown name; an empty name or list accepts anything. */
   public static Optional<Reason> ifUnknown(String kind, String name, List<String> known) {
-    return ifUnknown(kind, name, known, false);
+    return ifUnknown(kind, name, known, /* isComplete= */ false);
   }
 
   /**

@@ -118,7 +118,7 @@ public sealed interface ServiceFault extends Fault {
   record Slow(String service, double factor, boolean isWaiting) implements ServiceFault {
 
     public Slow(String service, double factor) {
-      this(service, factor, false);
+      this(service, factor, /* isWaiting= */ false);
     }
 
     public Slow {

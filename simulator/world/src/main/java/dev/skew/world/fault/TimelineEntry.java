@@ -44,7 +44,7 @@ public record TimelineEntry(
   /** An entry that is not benign. */
   public TimelineEntry(
       String id, Window window, @Nullable Repeat repeat, FaultScript script, String comment) {
-    this(id, window, repeat, script, comment, false, DEFAULT_PER_WEEK);
+    this(id, window, repeat, script, comment, /* benign= */ false, DEFAULT_PER_WEEK);
   }
 
   /** An entry that runs once, at a fixed time. */

@@ -23,10 +23,10 @@ public record HostSpec(
     boolean enforceLimits,
     RestartPolicy restart) {
 
-  public static final HostSpec DEFAULT = standard(true, RestartPolicy.DEFAULT);
+  public static final HostSpec DEFAULT = standard(/* enforceLimits= */ true, RestartPolicy.DEFAULT);
 
   /** A host that affects its server only during a host fault. */
-  public static final HostSpec PASSIVE = standard(false, RestartPolicy.NEVER);
+  public static final HostSpec PASSIVE = standard(/* enforceLimits= */ false, RestartPolicy.NEVER);
 
   private static HostSpec standard(boolean enforceLimits, RestartPolicy restart) {
     return new HostSpec(

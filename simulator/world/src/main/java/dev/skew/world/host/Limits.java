@@ -82,7 +82,7 @@ final class Limits {
     if (neighbor.isInServer()
         && (serverIncarnation != setup.handle().life() || !setup.handle().isUp())) {
       neighbor.grow(nowNanos, 0);
-      neighbor.restart(0, false);
+      neighbor.restart(0, /* isAutomatic= */ false);
       return;
     }
     long before = neighbor.diskBytes();

@@ -72,7 +72,7 @@ public final class OperatingSystem {
     this.random = setup.inventory().seed().fork("culprits", "").random();
     this.nextPid = setup.inventory().firstPid();
     for (Agent agent : setup.inventory().agents()) {
-      neighbors.add(new Neighbor(agent, true, nextPid, nowNanos()));
+      neighbors.add(new Neighbor(agent, /* isResident= */ true, nextPid, nowNanos()));
       nextPid += 1 + random.nextInt(150);
       systemBytes -= agent.residentBytes();
     }
@@ -245,7 +245,7 @@ public final class OperatingSystem {
   public Neighbor start(HostFault fault, Runnable onResolved) {
     Neighbor neighbor = new Neighbor(Agent.startedBy(fault), false, nextPid++, nowNanos());
     neighbors.add(neighbor);
-    reportUnit(neighbor, true);
+    reportUnit(neighbor, /* isStarted= */ true);
     return begin(neighbor, fault, onResolved);
   }
 
@@ -279,7 +279,7 @@ public final class OperatingSystem {
       neighbor.recover();
       limits.enforce();
     } else if (neighbors.remove(neighbor)) {
-      reportUnit(neighbor, false);
+      reportUnit(neighbor, /* isStarted= */ false);
       limits.enforce();
     }
   }
@@ -287,15 +287,15 @@ public final class OperatingSystem {
   /** Stops a process. Its files remain. */
   public void stop(Neighbor neighbor) {
     unitFiles.keep(neighbor.name());
-    reportUnit(neighbor, false);
+    reportUnit(neighbor, /* isStarted= */ false);
     change(neighbor, "stopped " + neighbor.name(), Neighbor::stop);
   }
 
   /** Replaces a running process, which frees its memory and descriptors. Its fault continues. */
   public void restart(Neighbor neighbor) {
-    reportUnit(neighbor, false);
+    reportUnit(neighbor, /* isStarted= */ false);
     change(neighbor, "restarted " + neighbor.name(), each -> each.restart(nextPid++, false));
-    reportUnit(neighbor, true);
+    reportUnit(neighbor, /* isStarted= */ true);
   }
 
   public void deleteFile(Neighbor neighbor) {
@@ -361,8 +361,8 @@ public final class OperatingSystem {
   void onOomKill(@Nullable Neighbor victim) {
     oomKills++;
     if (victim != null) {
-      victim.restart(nextPid++, true);
-      reportUnit(victim, true);
+      victim.restart(nextPid++, /* isAutomatic= */ true);
+      reportUnit(victim, /* isStarted= */ true);
     }
   }
 
@@ -439,7 +439,7 @@ public final class OperatingSystem {
     network.onBoot();
     for (Neighbor each : neighbors) {
       each.grow(nowNanos(), 0);
-      each.restart(nextPid++, false);
+      each.restart(nextPid++, /* isAutomatic= */ false);
     }
     unitFiles.onBoot();
   }

@@ -93,7 +93,7 @@ final class ServerWork implements Processor {
   }
 
   private Cgroup newCgroup(long nowNanos) {
-    Cgroup fresh = new Cgroup(nowNanos, 0, 0, hostCores, true);
+    Cgroup fresh = new Cgroup(nowNanos, 0, 0, hostCores, /* isResponsive= */ true);
     fresh.allow(sharedCores);
     return fresh;
   }

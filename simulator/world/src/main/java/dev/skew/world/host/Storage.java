@@ -81,7 +81,7 @@ public final class Storage {
     if (!software.isStateful() || !software.disk().isFull()) {
       return Optional.empty();
     }
-    List<Filesystem> all = filesystems(false);
+    List<Filesystem> all = filesystems(/* isFilled= */ false);
     return Optional.of(new DiskUsage(fillerPath, all.get(all.size() - 1).availableBytes(), 1));
   }
 

@@ -17,7 +17,7 @@ public final class UnitFiles {
 
   private record File(boolean isEnabled, boolean isMasked) {}
 
-  private static final File INSTALLED = new File(true, false);
+  private static final File INSTALLED = new File(/* isEnabled= */ true, /* isMasked= */ false);
 
   private final Map<String, File> files = new TreeMap<>();
   private final Map<String, Runnable> stops = new TreeMap<>();

@@ -16,7 +16,7 @@ public record PoolOpened(int size, int limit, String application, boolean reuses
 
   /** A client that reuses its connections. */
   public PoolOpened(int size, int limit, String application) {
-    this(size, limit, application, true);
+    this(size, limit, application, /* reuses= */ true);
   }
 
   @Override

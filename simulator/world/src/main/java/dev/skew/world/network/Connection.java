@@ -104,7 +104,7 @@ public final class Connection extends NewConnection implements FlowOwner {
 
   /** The receiver's read timed out. */
   void onReadTimeout() {
-    close(false, "read-timeout");
+    close(/* atSender= */ false, "read-timeout");
   }
 
   /** Closes the sender's socket if a write has waited too long for room. Returns whether it did. */
@@ -114,7 +114,7 @@ public final class Connection extends NewConnection implements FlowOwner {
     }
     boolean hasExpired = writeTimeout.hasExpired(messages(), stream.dispatcher.queue.nowNanos());
     if (hasExpired) {
-      close(true, "write-timeout");
+      close(/* atSender= */ true, "write-timeout");
     }
     return hasExpired;
   }
@@ -132,8 +132,8 @@ public final class Connection extends NewConnection implements FlowOwner {
     senderOpen = false;
     receiverOpen = false;
     messages().abort();
-    stream.onSocketClosed(this, true);
-    stream.onSocketClosed(this, false);
+    stream.onSocketClosed(this, /* atSender= */ true);
+    stream.onSocketClosed(this, /* atSender= */ false);
   }
 
   /** The sender closes this connection in favor of a newer one. */
@@ -141,7 +141,7 @@ public final class Connection extends NewConnection implements FlowOwner {
     senderOpen = false;
     messages().abort();
     if (receiverOpen) {
-      sendReset(true);
+      sendReset(/* fromSender= */ true);
     }
   }
 
@@ -150,7 +150,7 @@ public final class Connection extends NewConnection implements FlowOwner {
    * a real kernel sends a reset instead of a FIN, which arrives at the same time.
    */
   void onProcessDied(NodeId node) {
-    boolean atSender = node.equals(node(true));
+    boolean atSender = node.equals(node(/* atSender= */ true));
     if (!isOpen(atSender)) {
       return;
     }
@@ -167,7 +167,7 @@ public final class Connection extends NewConnection implements FlowOwner {
 
   /** The data that a machine has yet to retransmit is lost with its memory. */
   void onPowerLost(NodeId node) {
-    boolean atSender = node.equals(node(true));
+    boolean atSender = node.equals(node(/* atSender= */ true));
     TcpFlow outgoing = outgoing(atSender);
     if (outgoing != null && isStalled(outgoing)) {
       outgoing.abort();

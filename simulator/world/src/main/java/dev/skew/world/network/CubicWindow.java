@@ -65,7 +65,7 @@ final class CubicWindow extends CongestionWindow {
 
   @Override
   void onLossByTimer(int inFlight) {
-    onRecoveryAck(1, inFlight, false, false);
+    onRecoveryAck(1, inFlight, /* advanced= */ false, /* newlyLost= */ false);
   }
 
   @Override

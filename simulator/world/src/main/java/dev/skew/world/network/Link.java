@@ -206,7 +206,7 @@ final class Link extends LinkCounters {
       errors().cutPackets++;
       return CUT;
     }
-    return passStages(0, nowNanos, bytes, true);
+    return passStages(0, nowNanos, bytes, /* mayDuplicate= */ true);
   }
 
   /**
@@ -312,7 +312,7 @@ final class Link extends LinkCounters {
       errors().corruptedPackets++;
     }
     if (copyStage >= 0) {
-      duplicateNanos = passStages(copyStage, copyFromNanos, bytes, false);
+      duplicateNanos = passStages(copyStage, copyFromNanos, bytes, /* mayDuplicate= */ false);
       duplicateCorrupted = corrupted;
     }
     corrupted = flipped;

@@ -36,7 +36,7 @@ public record LinkProfile(
           Chance.NEVER,
           Reordering.NONE,
           Bandwidth.UNLIMITED,
-          false);
+          /* fifo= */ false);
 
   public LinkProfile {
     Ratios.requireCorrelation("jitter correlation", jitterCorrelation);

@@ -148,7 +148,7 @@ final class LossRecovery implements EventTarget {
     }
     detach(end);
     unprovenRetransmissions++;
-    flow.transmit(first, end, true);
+    flow.transmit(first, end, /* isRetransmission= */ true);
     if (first == ring.first() && timer != Timer.REORDERING) {
       arm(Timer.RETRANSMISSION, roundTrip.rtoNanos());
     }
@@ -383,7 +383,7 @@ final class LossRecovery implements EventTarget {
       while (last > ring.first() && ring.at(last).packets == 0) {
         last--;
       }
-      flow.transmit(last, ring.next(), true);
+      flow.transmit(last, ring.next(), /* isRetransmission= */ true);
     } else {
       flow.sendNextPending(1);
     }

@@ -241,7 +241,7 @@ final class TcpFlow extends SegmentRing implements EventTarget {
       Segment segment = at(i);
       scheduleAck(
           Math.max(now, segment.ackNanos),
-          new Ack(segment.receivedNanos, segment.sentNanos, false));
+          new Ack(segment.receivedNanos, segment.sentNanos, /* duplicate= */ false));
     }
     owner.onStalled(this);
   }
@@ -283,7 +283,7 @@ final class TcpFlow extends SegmentRing implements EventTarget {
       }
     }
     lastSentNanos = queue.nowNanos();
-    transmit(first, next(), false);
+    transmit(first, next(), /* isRetransmission= */ false);
   }
 
   private Segment push(

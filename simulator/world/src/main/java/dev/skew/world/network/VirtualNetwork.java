@@ -206,7 +206,7 @@ public final class VirtualNetwork {
   public OverlayId addOverlay(String name, LinkSelector links, LinkProfile profile) {
     OverlayId id = fabric.addOverlay(name, links, profile);
     streams.onLinksChanged();
-    dispatcher.record(new LinksChanged(id, name, true, fabric.countLinks(links)));
+    dispatcher.record(new LinksChanged(id, name, /* active= */ true, fabric.countLinks(links)));
     return id;
   }
 

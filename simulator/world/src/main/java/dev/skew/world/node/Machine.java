@@ -90,7 +90,7 @@ final class Machine implements NodeContext {
 
   /** Starts the process, which serves once it has booted. */
   void start() {
-    start(false);
+    start(/* isAutomatic= */ false);
   }
 
   /** Restarts a failed process, unless it has been started or stopped since. */
@@ -99,7 +99,7 @@ final class Machine implements NodeContext {
       return;
     }
     if (handle.unit().isEnabled()) {
-      start(true);
+      start(/* isAutomatic= */ true);
     } else {
       handle.unit().onExit(ServiceUnit.Exit.SUCCESS);
     }

@@ -68,7 +68,7 @@ public final class NodeActor {
    */
   public record Pressure(double cpuFactor, long wakeUpNanos, boolean acceptsConnections)
       implements Command {
-    public static final Pressure NONE = new Pressure(1, 0, true);
+    public static final Pressure NONE = new Pressure(1, 0, /* acceptsConnections= */ true);
   }
 
   /** The kernel kills the process to free memory. */

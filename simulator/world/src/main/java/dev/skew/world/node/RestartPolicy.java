@@ -11,9 +11,9 @@ import java.time.Duration;
 public record RestartPolicy(boolean onFailure, Duration delay, Duration maxDelay, int limit) {
 
   public static final RestartPolicy DEFAULT =
-      new RestartPolicy(true, Duration.ofSeconds(10), Duration.ofMinutes(1), 0);
+      new RestartPolicy(/* onFailure= */ true, Duration.ofSeconds(10), Duration.ofMinutes(1), 0);
   public static final RestartPolicy NEVER =
-      new RestartPolicy(false, DEFAULT.delay(), DEFAULT.maxDelay(), 0);
+      new RestartPolicy(/* onFailure= */ false, DEFAULT.delay(), DEFAULT.maxDelay(), 0);
 
   long delayNanos(int earlierFailures) {
     long nanos = delay.toNanos();

@@ -52,7 +52,7 @@ final class Beacons {
       int peer = drawn < context.place ? drawn : drawn + 1;
       if (!failureDetector.isSuspect(
           peer)) { // a beacon to a suspect would be lost, which gossip tolerates
-        sendBeacon(peer, false);
+        sendBeacon(peer, /* isReply= */ false);
       }
     }
   }
@@ -61,7 +61,7 @@ final class Beacons {
     Beacon beacon = message.beacon();
     compare(from, beacon);
     if (!message.isReply() && rollout.isAheadOf(beacon.newest())) {
-      sendBeacon(from, true);
+      sendBeacon(from, /* isReply= */ true);
     }
     learnRevision(from, beacon.newest());
     if (rollout.isBehind() && !isAdoptionScheduled) {

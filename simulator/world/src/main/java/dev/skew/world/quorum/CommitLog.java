@@ -134,7 +134,7 @@ final class CommitLog {
   }
 
   void appendRowDropped(String key) {
-    append(-1, key, null, false);
+    append(-1, key, null, /* needsSync= */ false);
     observer.onDropped(key);
   }
 
@@ -155,7 +155,7 @@ final class CommitLog {
   }
 
   void appendHintDropped(int target, String key) {
-    append(target, key, null, false);
+    append(target, key, null, /* needsSync= */ false);
     observer.onDropped(key);
   }
 
@@ -177,7 +177,7 @@ final class CommitLog {
    */
   void acknowledgeWhenDurable(Ack ack) {
     if (persistedToken >= awaitedToken) {
-      acks.acknowledge(ack, true);
+      acks.acknowledge(ack, /* isStored= */ true);
     } else {
       waiting.add(new PendingAck(awaitedToken, ack));
     }
@@ -189,7 +189,7 @@ final class CommitLog {
       apply(unsynced.remove());
     }
     while (!waiting.isEmpty() && waiting.peek().token <= token) {
-      acks.acknowledge(waiting.remove().ack, true);
+      acks.acknowledge(waiting.remove().ack, /* isStored= */ true);
     }
     while (!votes.isEmpty() && votes.peek().token <= token) {
       votes.remove().onDurable.run();
@@ -213,7 +213,7 @@ final class CommitLog {
           }
           return wait.token == token;
         });
-    failed.forEach(ack -> acks.acknowledge(ack, false));
+    failed.forEach(ack -> acks.acknowledge(ack, /* isStored= */ false));
   }
 
   /** Whether the key's row is in memory only because its record could not be written. */

@@ -94,9 +94,9 @@ final class FailureDetector {
     suspectSilentPeers(now);
     Heartbeats heartbeats = snapshot();
     for (int i = 0; i < settings.fanout(); i++) {
-      gossipTo(pick(false), heartbeats);
+      gossipTo(pick(/* wantSuspect= */ false), heartbeats);
     }
-    gossipTo(pick(true), heartbeats);
+    gossipTo(pick(/* wantSuspect= */ true), heartbeats);
   }
 
   /**
@@ -116,7 +116,7 @@ final class FailureDetector {
     for (int place = 0; place < suspect.length; place++) {
       boolean isLive = !suspect[place] && !context.quarantineState.isQuarantined(place);
       if (isLive && now - updatedAt[place] > timeoutUnits) {
-        setSuspect(place, true);
+        setSuspect(place, /* isSuspect= */ true);
       }
     }
   }
@@ -135,9 +135,9 @@ final class FailureDetector {
     newest[context.place] = Integer.MAX_VALUE; // peers cannot override this node's heartbeat
     theirs.mergeInto(newest, updatedAt, now());
     newest[context.place] = heartbeat;
-    recovered.forEach(place -> setSuspect(place, false));
+    recovered.forEach(place -> setSuspect(place, /* isSuspect= */ false));
     if (!message.isReply()) {
-      send(from, snapshot(), true);
+      send(from, snapshot(), /* isReply= */ true);
     }
   }
 
@@ -158,7 +158,7 @@ final class FailureDetector {
       missed[place] = 0;
     }
     if (suspects > 0 && suspect[place]) {
-      setSuspect(place, false);
+      setSuspect(place, /* isSuspect= */ false);
     }
   }
 
@@ -175,7 +175,7 @@ final class FailureDetector {
   void onShutdown(int place, int lastHeartbeat) {
     newest[place] = Math.max(newest[place], lastHeartbeat);
     if (!suspect[place]) {
-      setSuspect(place, true);
+      setSuspect(place, /* isSuspect= */ true);
     }
   }
 
@@ -191,7 +191,7 @@ final class FailureDetector {
     }
     missed[place]++;
     if (isUnresponsive(place) && !suspect[place]) {
-      setSuspect(place, true);
+      setSuspect(place, /* isSuspect= */ true);
     }
   }
 
@@ -225,7 +225,7 @@ final class FailureDetector {
 
   private void gossipTo(int place, Heartbeats heartbeats) {
     if (place >= 0) {
-      send(place, heartbeats, false);
+      send(place, heartbeats, /* isReply= */ false);
     }
   }
 

@@ -79,7 +79,7 @@ final class Masking {
     int unconfirmed = 0;
     for (Claim claim : merged.claims()) {
       if (Integer.bitCount(holders(read, read.unrefutedMask(), claim, false)) < needed) {
-        unconfirmed |= holders(read, responses, claim, true);
+        unconfirmed |= holders(read, responses, claim, /* withHearsay= */ true);
       }
     }
     return unconfirmed;
@@ -113,7 +113,7 @@ final class Masking {
   static Row confirmed(Row row, Row confirmation) {
     Set<Claim.WriteId> stillHearsay = new HashSet<>();
     for (Claim claim : row.claims()) {
-      if (claim.isHearsay() && !hasClaim(confirmation, claim, false)) {
+      if (claim.isHearsay() && !hasClaim(confirmation, claim, /* withHearsay= */ false)) {
         stillHearsay.add(claim.write());
       }
     }

@@ -100,17 +100,17 @@ final class Repairs {
   void onScheduleTimer() {
     setScheduleTimer(context.settings.repair().scheduleNanos() / 2); // the timer can be early
     for (int keyspace = 0; keyspace < context.settings.keyspaces().size(); keyspace++) {
-      request(keyspace, true);
+      request(keyspace, /* isPrimaryOnly= */ true);
     }
   }
 
   /** Queues a repair, unless the same one is waiting. */
   void request(int keyspace, boolean isPrimaryOnly) {
-    enqueue(new Request(keyspace, isPrimaryOnly, false));
+    enqueue(new Request(keyspace, isPrimaryOnly, /* isStream= */ false));
   }
 
   void requestStream(int keyspace) {
-    enqueue(new Request(keyspace, false, true));
+    enqueue(new Request(keyspace, /* isPrimaryOnly= */ false, /* isStream= */ true));
   }
 
   private void enqueue(Request request) {

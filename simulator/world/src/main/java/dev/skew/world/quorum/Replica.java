@@ -82,7 +82,7 @@ final class Replica {
     if (isOwn) {
       apply(keyed, message.cause());
       log.acknowledgeWhenDurable(ack);
-    } else if (hints.store(message.standsInFor(), keyed, true)) {
+    } else if (hints.store(message.standsInFor(), keyed, /* isAwaited= */ true)) {
       log.acknowledgeWhenDurable(ack);
     } else {
       context.send(
@@ -127,7 +127,7 @@ final class Replica {
    */
   private static Row reconcile(Row current, Row incoming, Cause cause) {
     Row basis = cause == Cause.ANTI_ENTROPY ? current : current.amendedBy(incoming, true);
-    return basis.merge(incoming.amendedBy(basis, false));
+    return basis.merge(incoming.amendedBy(basis, /* isHearsayOnly= */ false));
   }
 
   /**

@@ -70,7 +70,7 @@ final class SiblingRow implements Row {
       int actor, long counter, String value, int bytes, long atNanos, boolean isHearsay) {
 
     Version(int actor, long counter, String value, int bytes, long atNanos) {
-      this(actor, counter, value, bytes, atNanos, false);
+      this(actor, counter, value, bytes, atNanos, /* isHearsay= */ false);
     }
 
     Version withValue(String other) {

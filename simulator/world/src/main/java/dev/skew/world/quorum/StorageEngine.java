@@ -222,7 +222,7 @@ final class StorageEngine {
       flush();
     }
     while (!held.isEmpty()) {
-      acks.acknowledge(held.remove().ack, true);
+      acks.acknowledge(held.remove().ack, /* isStored= */ true);
     }
     compactor.schedule();
   }

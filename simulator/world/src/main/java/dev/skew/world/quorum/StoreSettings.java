@@ -301,9 +301,9 @@ public record StoreSettings(
    */
   public record Storage(boolean isPeriodic, long periodNanos) {
 
-    public static final Storage DEFAULT = new Storage(false, 10 * SimTime.SECOND);
+    public static final Storage DEFAULT = new Storage(/* isPeriodic= */ false, 10 * SimTime.SECOND);
 
-    public static final Storage PERIODIC = new Storage(true, 10 * SimTime.SECOND);
+    public static final Storage PERIODIC = new Storage(/* isPeriodic= */ true, 10 * SimTime.SECOND);
 
     public Storage {
       requirePositive("sync period", periodNanos);
@@ -347,9 +347,9 @@ public record StoreSettings(
    */
   public record Byzantine(boolean detects, int masking) {
 
-    public static final Byzantine DEFAULT = new Byzantine(true, 0);
+    public static final Byzantine DEFAULT = new Byzantine(/* detects= */ true, 0);
 
-    public static final Byzantine OFF = new Byzantine(false, 0);
+    public static final Byzantine OFF = new Byzantine(/* detects= */ false, 0);
 
     public Byzantine {
       requireNonNegative("number of masked Byzantine nodes", masking);

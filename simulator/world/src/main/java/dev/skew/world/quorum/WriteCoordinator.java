@@ -290,7 +290,7 @@ final class WriteCoordinator {
     int own = write.bitOf(context.place);
     for (int i = 0; i < write.targets.length; i++) {
       if (liveness.isSuspect(write.targets[i])) {
-        hints.store(write.targets[i], keyed, false);
+        hints.store(write.targets[i], keyed, /* isAwaited= */ false);
       } else {
         write.sentMask |= 1 << i;
       }
@@ -318,7 +318,7 @@ final class WriteCoordinator {
       replica.apply(keyed, Cause.WRITE);
     }
     if (hintTarget >= 0) {
-      hints.store(hintTarget, keyed, true);
+      hints.store(hintTarget, keyed, /* isAwaited= */ true);
     }
     if (own != 0) {
       log.acknowledgeWhenDurable(new CommitLog.Ack(context.place, write.id, Cause.WRITE));
@@ -428,7 +428,7 @@ final class WriteCoordinator {
       int hintTarget = write.hintTarget(i);
       int target = hintTarget < 0 ? write.targets[i] : hintTarget;
       if (target != context.place) {
-        hints.store(target, keyed, false, write.sentNanos);
+        hints.store(target, keyed, /* isAwaited= */ false, write.sentNanos);
       }
     }
   }

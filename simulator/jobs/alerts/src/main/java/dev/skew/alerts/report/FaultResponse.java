@@ -74,7 +74,7 @@ public record FaultResponse(
                 cells.stream().map(Cell::level).sorted().findFirst().orElse(otherwise),
                 cells,
                 detection(group.scores().paged(), fault)
-                    .map(found -> new Cell("", Level.PAGES, found, false))));
+                    .map(found -> new Cell("", Level.PAGES, found, /* isInhibited= */ false))));
       }
     }
     return rows;

@@ -133,7 +133,7 @@ final class TuneRecommendations {
   static String text(TuneReport report) {
     return Stream.concat(
             fixes(report).stream().map(TuneRecommendations::comment),
-            edits(report, true).stream().flatMap(List::stream))
+            edits(report, /* isFull= */ true).stream().flatMap(List::stream))
         .collect(Collectors.joining("\n"));
   }
 

@@ -81,13 +81,13 @@ final class Findings {
       rest = other.get();
       cause = causeOf(violation, rest.schedule());
     }
-    entries.add(new Entry(property, violation, rest, false, number));
+    entries.add(new Entry(property, violation, rest, /* isMinimal= */ false, number));
     if (!shouldMinimize.getAsBoolean()) {
       return;
     }
     entries.remove(entries.size() - 1);
     SearchTrial smallest = minimizer(property, violation, rest.schedule()).minimize();
-    Entry found = new Entry(property, violation, smallest, true, number);
+    Entry found = new Entry(property, violation, smallest, /* isMinimal= */ true, number);
     mergeSupersets(found);
     entries.add(found);
   }

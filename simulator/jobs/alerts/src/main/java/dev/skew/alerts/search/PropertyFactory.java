@@ -107,7 +107,7 @@ record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate t
               + "--promise invariant");
     }
     if (request.properties().equals(Set.of(PropertyKind.SERVICE_LEVEL))
-        && expectations(false).isEmpty()) {
+        && expectations(/* ofInvariants= */ false).isEmpty()) {
       throw new NothingToSearchException(
           request.file()
               + ": no service-level expectation to check; add one under expect, such as { "

@@ -136,7 +136,7 @@ final class HistoryEvidence {
       incidents.add(probe.map(found -> episodes(found.incidentFirings())).orElse(List.of()));
     }
     return new Observation(
-        new RuleCoverage(true, false, List.of()),
+        new RuleCoverage(/* isTestable= */ true, /* firesWithoutData= */ false, List.of()),
         result.exposureIn(backtest.history()).millis(),
         scored.falsePagesOf(result).stream()
             .map(FalsePage::causedMillis)

@@ -209,7 +209,7 @@ final class RuleAdvisor {
         tally.falsePages(),
         tally.falsePages(),
         List.of(noise),
-        false,
+        /* isAlwaysFiring= */ false,
         List.of());
   }
 

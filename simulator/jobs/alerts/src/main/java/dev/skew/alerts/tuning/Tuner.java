@@ -98,7 +98,7 @@ public final class Tuner {
     evaluators.add(
         evaluator(
             RuleSet.of(builtIn, setup.ruleSet().routing().withUnsent(UnsentRules.NONE)),
-            false,
+            /* variesThresholds= */ false,
             rule -> Optional.empty(),
             Optional.empty()));
     List<RuleSet> versions =
@@ -239,12 +239,12 @@ public final class Tuner {
     Seeds seeds = setup.seeds();
     List<TuningTrial> trials = new ArrayList<>();
     for (Experiment each : filled.experiments()) {
-      trials.addAll(each.trials(seeds.first(), seeds.lastSelection(), false));
-      trials.addAll(each.trials(seeds.lastSelection() + 1, seeds.last(), true));
+      trials.addAll(each.trials(seeds.first(), seeds.lastSelection(), /* isHeldOut= */ false));
+      trials.addAll(each.trials(seeds.lastSelection() + 1, seeds.last(), /* isHeldOut= */ true));
       setup.quiet().stream()
           .flatMapToLong(quiet -> LongStream.rangeClosed(quiet.first(), quiet.last()))
           .filter(seed -> seed < seeds.first() || seed > seeds.last())
-          .forEach(seed -> trials.add(each.idle(seed, true)));
+          .forEach(seed -> trials.add(each.idle(seed, /* isHeldOut= */ true)));
     }
     return trials;
   }
@@ -271,8 +271,8 @@ public final class Tuner {
       RoutineRuns routine =
           new RoutineRuns(
               waitingSteps.timedSoFar(experiment, seeds.first()), setup.rates(), testable);
-      trials.addAll(routine.trials(seeds.first(), seeds.lastSelection(), false));
-      trials.addAll(routine.trials(seeds.lastSelection() + 1, seeds.last(), true));
+      trials.addAll(routine.trials(seeds.first(), seeds.lastSelection(), /* isHeldOut= */ false));
+      trials.addAll(routine.trials(seeds.lastSelection() + 1, seeds.last(), /* isHeldOut= */ true));
       events.stream()
           .filter(each -> each.scenario().equals(experiment.scenario().name()))
           .forEach(

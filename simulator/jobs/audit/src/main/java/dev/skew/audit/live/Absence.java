@@ -19,7 +19,7 @@ public record Absence(
     List<Fact> evidence,
     boolean mayAwaitFailure) {
   Absence(Outlook outlook, Presence.Cause cause, String reason, String fix, List<Fact> evidence) {
-    this(outlook, cause, reason, fix, evidence, false);
+    this(outlook, cause, reason, fix, evidence, /* mayAwaitFailure= */ false);
   }
 
   /** Whether the series can still appear. */
@@ -50,7 +50,7 @@ public record Absence(
   }
 
   Absence perhapsUntilFailure() {
-    return new Absence(outlook, cause, reason, fix, evidence, true);
+    return new Absence(outlook, cause, reason, fix, evidence, /* mayAwaitFailure= */ true);
   }
 
   public Presence.Gap gap() {

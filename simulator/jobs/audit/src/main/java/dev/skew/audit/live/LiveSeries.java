@@ -186,7 +186,7 @@ public final class LiveSeries implements SeriesLookup {
   private PartialLabels routed(Labels series) {
     Map<String, String> values = new TreeMap<>();
     routedLabels.forEach(name -> values.put(name, series.get(name)));
-    return new PartialLabels(values, Set.of(), false);
+    return new PartialLabels(values, Set.of(), /* isOpen= */ false);
   }
 
   private static boolean canAskFor(VectorSelector selector) {

@@ -94,7 +94,7 @@ public record RunningPrometheus(
             origin,
             new DeployedRules(units, origin),
             jobs(targets, origin),
-            true,
+            /* hasUnknownJobs= */ true,
             List.of(),
             alerting(alertmanagers, configuration, origin),
             Optional.empty(),
@@ -199,7 +199,7 @@ public record RunningPrometheus(
                   "",
                   targets,
                   Relabeling.NONE,
-                  false,
+                  /* honorsLabels= */ false,
                   Optional.empty()));
         });
     return jobs;

@@ -245,7 +245,7 @@ final class MissingTargets {
             .exporter()
             .map(KnownExporter::title)
             .orElse("the program of the metrics " + request.family().prefix() + "_*");
-    List<Scrape> selected = scrapes.select(request.matchers(), false);
+    List<Scrape> selected = scrapes.select(request.matchers(), /* isOfScrape= */ false);
     boolean selectsAll = selected.size() == scrapes.all().size();
     List<String> jobs = selected.stream().map(each -> each.job().name()).distinct().toList();
     List<Fact> evidence = new ArrayList<>();

@@ -58,7 +58,7 @@ public record Placement(Wiring wiring, List<PrometheusServer> servers) {
                           isLoaded.and(isStarted(server, unit).because(assumptions)))));
     }
     if (asked.isEmpty()) {
-      return new PlacedUnit(unit, withoutServer(unit), List.of(), false);
+      return new PlacedUnit(unit, withoutServer(unit), List.of(), /* isLeftOut= */ false);
     }
     List<PlacedUnit.Loader> possible =
         asked.stream().filter(each -> each.isLoaded().isPossible()).toList();
@@ -177,7 +177,7 @@ public record Placement(Wiring wiring, List<PrometheusServer> servers) {
         .map(
             fact ->
                 Conclusion.unknown(Doubt.UNPLACED_FILE, fact).because(placed.isLoaded().evidence()))
-        .map(isLoaded -> new PlacedUnit(unit, isLoaded, List.of(), true))
+        .map(isLoaded -> new PlacedUnit(unit, isLoaded, List.of(), /* isLeftOut= */ true))
         .orElse(placed);
   }
 }

@@ -36,7 +36,7 @@ public record Presence(Conclusion conclusion, Reliance reliance, Optional<Gap> g
    */
   public record Gap(Cause cause, Level level, String reason, String fix, boolean mayAwaitFailure) {
     public Gap(Cause cause, Level level, String reason, String fix) {
-      this(cause, level, reason, fix, false);
+      this(cause, level, reason, fix, /* mayAwaitFailure= */ false);
     }
 
     /** Series that appear with a failure explain nothing if the alert fires on their absence. */

@@ -58,7 +58,7 @@ record SeriesRequest(
 
   SeriesRequest ofApplication() {
     return new SeriesRequest(
-        false,
+        /* isOfScrape= */ false,
         Optional.empty(),
         new MetricFamily(family.prefix(), MetricFamily.Author.OTHER, List.of()),
         matchers);

@@ -25,7 +25,7 @@ public final class Tracer {
           Origin.ASSUMED,
           unit -> Optional.empty(),
           List.of(),
-          true,
+          /* hasUnknownJobs= */ true,
           List.of(),
           PrometheusServer.Alerting.UNKNOWN,
           Optional.empty(),

@@ -163,7 +163,7 @@ final class DataCoverage {
             source.missing.stream()
                 .map(each -> each.endsWith(")") ? each : each + " (read by " + rule.name() + ")")
                 .toList();
-        inputs = inputs.combine(source.lacking(missing).through(rule), false);
+        inputs = inputs.combine(source.lacking(missing).through(rule), /* needsBoth= */ false);
       }
     }
     boolean isMissing = inputs.missing.isEmpty() && inputs.times.intersect(range).isEmpty();

@@ -47,7 +47,7 @@ final class HistoryReplay implements TransitionSink {
       RuleGroup group = each.with(each.rules().stream().filter(wanted::contains).toList());
       groups.add(group);
       phases.put(group, serverPhase(each, history));
-      group.rules().forEach(rule -> register(rule, group, false));
+      group.rules().forEach(rule -> register(rule, group, /* isAlternative= */ false));
     }
     this.setup =
         new RuleSetup(
@@ -107,7 +107,7 @@ final class HistoryReplay implements TransitionSink {
   /** Evaluates an alternative after {@link #run}, on the output that the rules have written. */
   void runVariant(Rule.Alerting rule, Rule.Alerting variant) {
     RuleGroup group = group(rule);
-    register(variant, group, true);
+    register(variant, group, /* isAlternative= */ true);
     RuleSetup discarding =
         new RuleSetup(
             setup.engine(),

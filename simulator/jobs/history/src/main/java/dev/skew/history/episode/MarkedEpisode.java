@@ -38,7 +38,7 @@ public record MarkedEpisode(
   }
 
   static MarkedEpisode of(RuleEpisode episode, Mark mark, Source source) {
-    return new MarkedEpisode(episode, mark, source, List.of(), false);
+    return new MarkedEpisode(episode, mark, source, List.of(), /* beganAsUsual= */ false);
   }
 
   /** Only noise may be silenced. */

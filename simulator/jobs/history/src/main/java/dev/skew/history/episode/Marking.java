@@ -176,11 +176,11 @@ public final class Marking {
     }
 
     private MarkedEpisode mark(RuleEpisode episode, EpisodeGroup group) {
-      return answered(episode, true)
+      return answered(episode, /* isAboutOne= */ true)
           .or(() -> list.asWanted(episode, group))
           .or(
               () ->
-                  answered(episode, false)
+                  answered(episode, /* isAboutOne= */ false)
                       .filter(each -> each.mark() != Mark.NOISE || !list.isInDoubt(episode)))
           .orElseGet(
               () ->
@@ -191,7 +191,7 @@ public final class Marking {
                           Mark.UNDECIDED,
                           MarkedEpisode.Source.NONE,
                           list.isInDoubt(episode) ? links.of(episode) : List.of(),
-                          false));
+                          /* beganAsUsual= */ false));
     }
 
     private Optional<MarkedEpisode> answered(RuleEpisode episode, boolean isAboutOne) {
@@ -205,7 +205,7 @@ public final class Marking {
                       each.mark(),
                       MarkedEpisode.Source.ANSWER,
                       incidentsOf(episode, each),
-                      false));
+                      /* beganAsUsual= */ false));
     }
 
     /** A lasting warning overlaps many incidents, so it gets only those that it led into. */

@@ -32,11 +32,11 @@ final class ChangedCounter implements Series {
 
   /** Without a recorded series, the counter appears at its first gain, as in a client library. */
   void continueFrom(Series recorded, DoubleUnaryOperator loss) {
-    terms.add(new Term(recorded, growth -> -loss.applyAsDouble(growth), true));
+    terms.add(new Term(recorded, growth -> -loss.applyAsDouble(growth), /* isOwn= */ true));
   }
 
   void gainFrom(Series other, DoubleUnaryOperator gain) {
-    terms.add(new Term(other, gain, false));
+    terms.add(new Term(other, gain, /* isOwn= */ false));
   }
 
   @Override

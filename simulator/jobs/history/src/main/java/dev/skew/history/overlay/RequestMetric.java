@@ -39,8 +39,8 @@ record RequestMetric(String name, Binding binding, Part part, boolean isAssumed)
       return among(entry.get().bindings(), name, entry.get().isAssumed());
     }
     // Adoption leaves a common name unbound if a simulated exporter already has it.
-    return among(settings.allBindings(Model.DEFAULT), name, false)
-        .or(() -> among(MetricPresets.bindingsOf("prometheus"), name, true));
+    return among(settings.allBindings(Model.DEFAULT), name, /* isAssumed= */ false)
+        .or(() -> among(MetricPresets.bindingsOf("prometheus"), name, /* isAssumed= */ true));
   }
 
   private static Optional<RequestMetric> among(List<Binding> all, String name, boolean isAssumed) {

@@ -49,7 +49,7 @@ final class WindowReplay implements SeriesSource {
         new PromqlEngine(
             new PromqlOptions(
                 settings.mode(),
-                false,
+                /* delaysNames= */ false,
                 settings.lookbackMillis(),
                 settings.intervalMillis(),
                 PromqlOptions.Limits.DEFAULT));

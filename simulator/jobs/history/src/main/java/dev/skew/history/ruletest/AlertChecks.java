@@ -93,7 +93,7 @@ final class AlertChecks {
             .toList();
     return texts.size() == 1
         ? new Checks(remark + "  alert_rule_test:\n" + texts.get(0), isOnTime)
-        : new Checks(remark + labelChecks(before, firing), false);
+        : new Checks(remark + labelChecks(before, firing), /* isExact= */ false);
   }
 
   private String alertCheck(PromtoolRun run, long atMillis) {

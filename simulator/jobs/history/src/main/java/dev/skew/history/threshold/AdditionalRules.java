@@ -32,7 +32,7 @@ record AdditionalRules(RuleContext context, RuleValues values) {
     if (incidents.isEmpty() || !canCompare()) {
       return Optional.empty();
     }
-    boolean isPositive = values.profile().extreme(false) >= 0 && values.usual() > 0;
+    boolean isPositive = values.profile().extreme(/* isUpper= */ false) >= 0 && values.usual() > 0;
     return Baseline.ALL.stream()
         .filter(each -> each.suits(context.history(), values.recorded().stepMillis()))
         .filter(each -> isPositive || !each.isRatio())

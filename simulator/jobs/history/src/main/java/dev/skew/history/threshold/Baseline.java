@@ -30,12 +30,12 @@ record Baseline(Kind kind, long millis, boolean isRatio) {
   /** The baselines, in order of preference: a longer memory keeps an alert firing for longer. */
   static final List<Baseline> ALL =
       List.of(
-          new Baseline(Kind.SAME_TIME, DAY_MILLIS, true),
-          new Baseline(Kind.SAME_TIME, DAY_MILLIS, false),
-          new Baseline(Kind.RECENT_MEAN, 6 * HOUR_MILLIS, false),
-          new Baseline(Kind.RECENT_MEAN, HOUR_MILLIS, true),
-          new Baseline(Kind.RECENT_MEAN, HOUR_MILLIS, false),
-          new Baseline(Kind.RECENT_MEAN, HOUR_MILLIS / 4, false));
+          new Baseline(Kind.SAME_TIME, DAY_MILLIS, /* isRatio= */ true),
+          new Baseline(Kind.SAME_TIME, DAY_MILLIS, /* isRatio= */ false),
+          new Baseline(Kind.RECENT_MEAN, 6 * HOUR_MILLIS, /* isRatio= */ false),
+          new Baseline(Kind.RECENT_MEAN, HOUR_MILLIS, /* isRatio= */ true),
+          new Baseline(Kind.RECENT_MEAN, HOUR_MILLIS, /* isRatio= */ false),
+          new Baseline(Kind.RECENT_MEAN, HOUR_MILLIS / 4, /* isRatio= */ false));
 
   /** Whether a history is long and fine enough to try it. */
   boolean suits(History history, long stepMillis) {

@@ -94,8 +94,8 @@ final class Charts {
         profile.bucketMillis(),
         context.periods().later().map(TimeRange::fromMillis).orElse(null),
         profile.series(),
-        profile.outline(false),
-        profile.outline(true),
+        profile.outline(/* isUpper= */ false),
+        profile.outline(/* isUpper= */ true),
         trials.scoring().expected().stream()
             .map(
                 each ->

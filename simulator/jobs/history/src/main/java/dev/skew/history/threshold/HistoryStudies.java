@@ -55,12 +55,12 @@ public final class HistoryStudies {
   }
 
   public HistoryStudy withAdvice(RoutedBacktest routed) {
-    return studyAll(routed, true);
+    return studyAll(routed, /* advises= */ true);
   }
 
   /** Only the scores and verdicts. */
   public HistoryStudy withoutAdvice(RoutedBacktest routed) {
-    return studyAll(routed, false);
+    return studyAll(routed, /* advises= */ false);
   }
 
   private HistoryStudy studyAll(RoutedBacktest listed, boolean advises) {

@@ -15,7 +15,7 @@ public record ProbableIncident(TimeRange range, String rule) {
             .mapToDouble(each -> each.episode().peak())
             .min()
             .orElse(Double.NaN);
-    return rule.marks().undecided(false).stream()
+    return rule.marks().undecided(/* isRecurring= */ false).stream()
         .map(MarkedEpisode::episode)
         .filter(each -> each.peak() >= weakest)
         .map(

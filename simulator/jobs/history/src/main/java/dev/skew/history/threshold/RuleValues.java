@@ -39,7 +39,7 @@ record RuleValues(Optional<RuleLimit> limit, RecordedValues recorded, ValueProfi
   boolean hasOnlyNaN() {
     return limit.filter(RuleLimit::isUnguarded).isPresent()
         && !recorded.series().isEmpty()
-        && Double.isInfinite(profile.extreme(true));
+        && Double.isInfinite(profile.extreme(/* isUpper= */ true));
   }
 
   /** Returns NaN without a threshold. */
@@ -63,9 +63,9 @@ record RuleValues(Optional<RuleLimit> limit, RecordedValues recorded, ValueProfi
   /** The level that the value cannot pass, so that a threshold beyond it would never fire. */
   double ceiling(RuleLimit limit) {
     if (!limit.isUpper()) {
-      return profile.extreme(false) >= 0 ? 0 : Double.POSITIVE_INFINITY;
+      return profile.extreme(/* isUpper= */ false) >= 0 ? 0 : Double.POSITIVE_INFINITY;
     }
-    double highest = profile.extreme(true);
+    double highest = profile.extreme(/* isUpper= */ true);
     // A threshold near 1 or 100 that the values approach but never pass is on a share.
     return DoubleStream.concat(
             DoubleStream.of(1, 100).filter(full -> limit.value() >= full / 2),

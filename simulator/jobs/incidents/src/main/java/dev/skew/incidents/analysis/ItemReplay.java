@@ -101,8 +101,8 @@ record ItemReplay(
         scenario(),
         monitoring.alerting(),
         List.of(),
-        false,
-        true,
+        /* changesPaging= */ false,
+        /* changesNothing= */ true,
         List.of(),
         List.of());
   }
@@ -139,7 +139,7 @@ record ItemReplay(
     if (item.changesRules()) {
       changed = AwaitedRules.bind(changed, alerting.rules());
     }
-    exceededLimit.apply(changed).ifPresent(reason -> refuseIf(true, reason));
+    exceededLimit.apply(changed).ifPresent(reason -> refuseIf(/* condition= */ true, reason));
     requireSameReach(changed);
     return new ItemVariant(
         item,

@@ -62,7 +62,7 @@ record ItemRun(ItemReplay replay, ItemVariant variant, MonitoredRun run, Command
         !failedResponses().isEmpty() && !requests().impact().isOver(),
         String.join(" ", failedResponses()));
     if (variant.item().changes().size() == 1 && variant.item().has(AlertingChange.NewAlert.class)) {
-      unexercised().ifPresent(reason -> refuseIf(true, reason));
+      unexercised().ifPresent(reason -> refuseIf(/* condition= */ true, reason));
     }
     return this;
   }

@@ -47,7 +47,7 @@ public record Questions(
     if (!items.compares()) {
       throw ItemQuestions.wrongCount();
     }
-    return new Questions(false, Optional.empty(), items, Optional.empty());
+    return new Questions(/* chartsReplay= */ false, Optional.empty(), items, Optional.empty());
   }
 
   /** Takes at least one item, and none that names a file. */
@@ -55,9 +55,9 @@ public record Questions(
     return of(
         new ItemQuestions(
             ItemQuestions.parse(items, ItemFiles.NONE),
-            false,
-            false,
-            false,
+            /* findsHelp= */ false,
+            /* savesCheck= */ false,
+            /* suggests= */ false,
             new PageReference.Recorded()));
   }
 

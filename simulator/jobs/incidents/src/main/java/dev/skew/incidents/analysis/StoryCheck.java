@@ -81,7 +81,7 @@ public record StoryCheck(
       RunRequest request, Report report, List<RuleGroup> rules, SimulationRunner runner) {
     Story story = request.scenario().story();
     if (!story.isChecked()) {
-      return new StoryCheck(report.steps(), List.of(), false, List.of());
+      return new StoryCheck(report.steps(), List.of(), /* isChecked= */ false, List.of());
     }
     Function<Predicate<StoryStep>, StoryCheck> checkWithPinned =
         isPinned -> {

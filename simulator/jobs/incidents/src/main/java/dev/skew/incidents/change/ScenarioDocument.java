@@ -161,7 +161,7 @@ record ScenarioDocument(ObjectNode root) {
         .forEach(each -> children.put(new Step(each.getKey(), false), each.getValue()));
     for (int i = 0; value.isArray() && i < value.size(); i++) {
       children.merge(
-          new Step(ScenarioKey.nameOf(value.path(i), i), true),
+          new Step(ScenarioKey.nameOf(value.path(i), i), /* isItem= */ true),
           value.path(i),
           (first, next) -> TREES.createArrayNode().add(first).add(next));
     }

@@ -74,7 +74,7 @@ record ScenarioKey(List<Step> steps) {
     for (Step step : steps) {
       List<Integer> found = step.isItem() ? indexesOf(step.name(), value) : List.of();
       value = found.isEmpty() ? value.path(step.name()) : value.path(found.get(0));
-      named.add(found.isEmpty() ? step : new Step(nameOf(value, found.get(0)), true));
+      named.add(found.isEmpty() ? step : new Step(nameOf(value, found.get(0)), /* isItem= */ true));
     }
     return new ScenarioKey(named);
   }

@@ -69,7 +69,7 @@ record IncidentEvents(List<Row> rows, IncidentClock clock) {
         command,
         status,
         reason,
-        false);
+        /* detected= */ false);
   }
 
   /** The findings that no row describes. */
@@ -96,7 +96,7 @@ record IncidentEvents(List<Row> rows, IncidentClock clock) {
                 chosen == null ? finding.command() : chosen,
                 originOf(chosen),
                 "",
-                true));
+                /* detected= */ true));
       }
     }
     return events;

@@ -55,7 +55,7 @@ public record TimelineChange(
           new TimelineChange(
               entries++,
               i,
-              false,
+              /* isEnd= */ false,
               times.get(i).toNanos(),
               FaultGrammar.render(hasEnd ? EntryLength.withEnd(entry, null) : entry.script()),
               step.role() == StepRole.RESPONSE,

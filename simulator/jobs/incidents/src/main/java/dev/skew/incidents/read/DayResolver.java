@@ -216,8 +216,8 @@ final class DayResolver {
           "day",
           "could be on %s or %s; give the right date with --date"
               .formatted(
-                  date.resolve(false).map(LocalDate::toString).orElse("?"),
-                  date.resolve(true).map(LocalDate::toString).orElse("?")));
+                  date.resolve(/* isDayFirst= */ false).map(LocalDate::toString).orElse("?"),
+                  date.resolve(/* isDayFirst= */ true).map(LocalDate::toString).orElse("?")));
     }
     return date.resolve(Boolean.TRUE.equals(defaults.isDayFirst()))
         .orElseThrow(

@@ -29,7 +29,7 @@ final class FileRecords {
 
   private final Set<String> warned = new HashSet<>();
   private final int limit;
-  private Header header = new Header(null, false, 0, "", "");
+  private Header header = new Header(null, /* isDateCertain= */ false, 0, "", "");
   private List<PostmortemLine> lines = List.of();
   private boolean isHandwritten;
 

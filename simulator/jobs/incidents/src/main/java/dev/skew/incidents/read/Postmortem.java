@@ -56,7 +56,7 @@ final class Postmortem {
     List<Section> others = new ArrayList<>();
     for (Section section : sections) {
       if (section.role() == Role.TIMELINE) {
-        records.startList(section.firstLine(), false);
+        records.startList(section.firstLine(), /* isAside= */ false);
         List<PostmortemLine> lines = InnerTimes.moveFirst(ShortTimes.expand(section.lines()));
         timeline.read(section.role(), lines, EnumSet.allOf(Form.class));
       } else {
@@ -77,7 +77,7 @@ final class Postmortem {
     List<PostmortemLine> timed =
         section.lines().stream().filter(line -> line.level() != 1 && isListedTime(line)).toList();
     if (timed.size() > 1) {
-      records.startList(section.firstLine(), true);
+      records.startList(section.firstLine(), /* isAside= */ true);
       List<PostmortemLine> lines =
           section.lines().stream()
               .filter(line -> line.kind() != Kind.CODE && !line.isInTable())
@@ -135,7 +135,7 @@ final class Postmortem {
           records.warnOnce(
               passage.line(),
               "the document has no timeline, so its sentences that name a time are the rows");
-          records.startList(passage.line(), false);
+          records.startList(passage.line(), /* isAside= */ false);
           records.add(
               new SourceRecord(passage.line(), 1, TimeContext.NONE)
                   .put(Columns.DATETIME, tail.substring(0, found.end()))

@@ -75,7 +75,7 @@ record PostmortemLine(
 
   /** A line without cells or bold text. */
   PostmortemLine(int number, Kind kind, int indent, String text) {
-    this(number, kind, 0, indent, text, Emphasis.NONE, List.of(), false);
+    this(number, kind, 0, indent, text, Emphasis.NONE, List.of(), /* isWrapped= */ false);
   }
 
   static List<PostmortemLine> split(String text) {

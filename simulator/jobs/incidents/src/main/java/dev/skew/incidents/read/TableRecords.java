@@ -56,7 +56,7 @@ final class TableRecords {
       boolean hasValue = cells.stream().anyMatch(cell -> Timestamp.parse(cell).isPresent());
       if (columns.hasTime() && !hasValue && (filled(cells).size() > 1 || columns.isNative())) {
         guessMessage(columns, rows.subList(i + 1, end));
-        return Optional.of(new Layout(columns, i, i + 1, true));
+        return Optional.of(new Layout(columns, i, i + 1, /* isNamed= */ true));
       }
     }
     return IntStream.range(0, end)
@@ -110,7 +110,7 @@ final class TableRecords {
         .findFirst()
         .ifPresent(i -> columns.assign(i, DATE));
     guessMessage(columns, rows.subList(data, rows.size()));
-    return new Layout(columns, hasHeader ? data - 1 : -1, data, false);
+    return new Layout(columns, hasHeader ? data - 1 : -1, data, /* isNamed= */ false);
   }
 
   static boolean isDate(String text) {

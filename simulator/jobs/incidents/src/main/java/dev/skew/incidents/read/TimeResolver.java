@@ -258,7 +258,7 @@ final class TimeResolver {
             ? options.date()
             : dates.stream()
                 .filter(date -> !date.isOrderUnknown() && date.year() > 0)
-                .flatMap(date -> date.resolve(false).stream())
+                .flatMap(date -> date.resolve(/* isDayFirst= */ false).stream())
                 .findFirst()
                 .orElse(null);
     WrittenDate first = open.stream().filter(WrittenDate::isAmbiguous).findFirst().orElse(null);

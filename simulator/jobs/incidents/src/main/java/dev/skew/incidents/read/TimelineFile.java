@@ -20,7 +20,7 @@ public record TimelineFile(String name, String text, boolean isEncodingGuessed, 
   private static final Pattern COLOR = Pattern.compile("\\x1b\\[[0-9;]{0,32}m");
 
   public TimelineFile(String name, String text) {
-    this(name, text, false, "");
+    this(name, text, /* isEncodingGuessed= */ false, "");
   }
 
   /**

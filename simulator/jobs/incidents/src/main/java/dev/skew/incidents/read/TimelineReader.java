@@ -35,7 +35,7 @@ public final class TimelineReader {
       @Nullable ZoneId zone, @Nullable LocalDate date, Instant now, boolean isCombined) {
     /** Options for files that are not combined with metrics. */
     public Options(@Nullable ZoneId zone, @Nullable LocalDate date, Instant now) {
-      this(zone, date, now, false);
+      this(zone, date, now, /* isCombined= */ false);
     }
   }
 

@@ -153,7 +153,7 @@ final class TimelineSection {
         && (!start.hasDate() || start.time().startsWith(entry.start().time()))) {
       entry = null;
     }
-    start(line, start, false);
+    start(line, start, /* isDay= */ false);
     return true;
   }
 
@@ -179,7 +179,7 @@ final class TimelineSection {
       if (isTimeline && dateEnd > 0) {
         String title = isDay ? "" : text.substring(dateEnd).replaceFirst("^\\W+", "");
         String date = text.substring(0, dateEnd);
-        start(line, new RowStart(Form.DATE, Columns.DATETIME, date, title), true);
+        start(line, new RowStart(Form.DATE, Columns.DATETIME, date, title), /* isDay= */ true);
       }
     } else if (Header.isAboutZones(text) && (isOpen || isAfterBlank)) {
       endEntry();

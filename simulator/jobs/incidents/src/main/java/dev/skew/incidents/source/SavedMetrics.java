@@ -42,7 +42,7 @@ public final class SavedMetrics {
                 .put("data", QueryJson.of(new PromqlResult.Matrix(series)));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (GZIPOutputStream compressed = new GZIPOutputStream(bytes)) {
-      JsonText.write(compressed, response, false);
+      JsonText.write(compressed, response, /* isIndented= */ false);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

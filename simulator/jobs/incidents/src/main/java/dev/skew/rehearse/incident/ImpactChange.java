@@ -23,7 +23,7 @@ public record ImpactChange(String target, Length base, Length changed) {
    * @param isOver false if the end of the run cuts it short
    */
   public record Length(Duration duration, boolean isOver) {
-    private static final Length NONE = new Length(Duration.ZERO, true);
+    private static final Length NONE = new Length(Duration.ZERO, /* isOver= */ true);
   }
 
   /** The change for the recorded service, or else for each target that either run affects. */

@@ -118,10 +118,10 @@ public final class ImpactRecorder implements RunListener {
         call.atNanos(),
         call.atNanos(),
         call.isServed(),
-        true,
+        /* isWrite= */ true,
         BACKGROUND,
         !isFaultInjected,
-        new RequestTracker.Use(1, false, call.atNanos()));
+        new RequestTracker.Use(1, /* isBlocked= */ false, call.atNanos()));
   }
 
   private void onCommand(long atNanos, FaultEvent event, ExpectedRefusals refusals) {

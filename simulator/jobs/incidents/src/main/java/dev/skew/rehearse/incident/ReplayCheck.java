@@ -291,7 +291,7 @@ public record ReplayCheck(
     Period period = impact.get();
     String length =
         " for " + seconds(Math.max(SimTime.SECOND, period.endNanos() - period.startNanos()));
-    return showsLatency(period, false)
+    return showsLatency(period, /* prefersLatency= */ false)
         ? subject + " take " + duration(period.medianNanos().getAsLong()) + length
         : percent(period.failedShare()) + " of " + subject + " fail" + onlyKind(period) + length;
   }
@@ -386,7 +386,7 @@ public record ReplayCheck(
           : shifted;
     }
     return shiftNanos > toleranceNanos
-        ? judge(row, seconds(toleranceNanos), false, "the impact does not end")
+        ? judge(row, seconds(toleranceNanos), /* agrees= */ false, "the impact does not end")
         : new Finding(row, "");
   }
 

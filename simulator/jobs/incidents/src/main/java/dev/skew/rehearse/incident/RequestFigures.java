@@ -36,7 +36,7 @@ public record RequestFigures(
     return new RequestFigures(
         tally(later, latency, !impact.duration().isZero()),
         latencies(later).filter(nanos -> nanos > SimTime.SECOND).count(),
-        tally(earlier, latency, false),
+        tally(earlier, latency, /* hasImpact= */ false),
         latencies(earlier).average().orElse(0) / SimTime.SECOND,
         impact);
   }

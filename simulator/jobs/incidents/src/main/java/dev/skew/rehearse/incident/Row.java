@@ -54,7 +54,7 @@ public record Row(
         line,
         incident,
         datetime,
-        false,
+        /* isDateOnly= */ false,
         offsetNanos,
         kind,
         actor,

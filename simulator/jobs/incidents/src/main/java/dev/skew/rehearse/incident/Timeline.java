@@ -27,7 +27,7 @@ public record Timeline(
   }
 
   public Timeline(String incident, List<Row> rows, List<Passage> prose, ZoneId zone) {
-    this(incident, rows, prose, zone, false);
+    this(incident, rows, prose, zone, /* isDateAssumed= */ false);
   }
 
   /** A timeline whose documents use UTC. */

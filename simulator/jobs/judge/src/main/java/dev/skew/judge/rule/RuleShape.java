@@ -258,7 +258,7 @@ public final class RuleShape {
   /** Whether it limits one value from both sides, as the lower of two severity tiers can. */
   public boolean isBand() {
     Map<String, Set<Boolean>> sides = new HashMap<>();
-    collectSides(expression, false, sides);
+    collectSides(expression, /* isNegated= */ false, sides);
     return sides.values().stream().anyMatch(each -> each.size() == 2);
   }
 

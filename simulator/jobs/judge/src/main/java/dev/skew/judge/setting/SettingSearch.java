@@ -42,10 +42,10 @@ public final class SettingSearch<C extends Candidate> {
   private Decision<C> decide() {
     List<C> confirmed = chooseOn(Part.SELECTION);
     if (!confirmed.isEmpty() || source.isRepeatable()) {
-      return new Decision<>(goal, confirmed, true, List.copyOf(rejections));
+      return new Decision<>(goal, confirmed, /* isHeldOut= */ true, List.copyOf(rejections));
     }
     List<C> fitted = chooseOn(Part.WHOLE);
-    return new Decision<>(goal, fitted, false, List.copyOf(rejections));
+    return new Decision<>(goal, fitted, /* isHeldOut= */ false, List.copyOf(rejections));
   }
 
   private List<C> chooseOn(Part part) {

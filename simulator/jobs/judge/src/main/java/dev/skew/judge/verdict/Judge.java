@@ -107,7 +107,7 @@ public final class Judge {
           recorded.detected(),
           recorded.missed(),
           credit,
-          false);
+          /* isLogicError= */ false);
     }
     if (proofStands(sources) || (isTested(simulated) && !isTested(recorded))) {
       return simulated;

@@ -11,7 +11,7 @@ import java.util.Set;
  */
 public record Completion(boolean isPartial, Set<String> provisional) {
 
-  public static final Completion COMPLETE = new Completion(false, Set.of());
+  public static final Completion COMPLETE = new Completion(/* isPartial= */ false, Set.of());
 
   public Completion {
     provisional = Set.copyOf(provisional);

@@ -81,7 +81,7 @@ public final class FaultAccounting {
             FaultResult.Reason.SMALLER,
             Optional.empty(),
             Optional.of(larger.fault()),
-            false);
+            /* isProvisional= */ false);
   }
 
   private Optional<FaultResult> largerSizeWithoutHarm(ApplicableFault fault) {

@@ -223,7 +223,7 @@ final class BuiltInPlanner implements Planner {
   /** One outage shows a gap, so the other systems add theirs only without the application. */
   private static List<String> defaults(Map<PlannedSystem, FaultSelection> selections) {
     FaultSelection application = Objects.requireNonNull(selections.get(SystemChoice.APPLICATION));
-    boolean hasApplication = !application.defaults(true).isEmpty();
+    boolean hasApplication = !application.defaults(/* showsGaps= */ true).isEmpty();
     return selections.values().stream()
         .flatMap(each -> each.defaults(each.equals(application) || !hasApplication).stream())
         .map(PlannedFault::name)

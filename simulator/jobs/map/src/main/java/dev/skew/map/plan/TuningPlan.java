@@ -70,7 +70,7 @@ public final class TuningPlan {
    */
   public static TuningPlan of(
       RuleSet ruleSet, Optional<RuleSet> against, MonitoringProfile profile, Model model) {
-    return of(ruleSet, against, profile, model, true);
+    return of(ruleSet, against, profile, model, /* adopts= */ true);
   }
 
   /**

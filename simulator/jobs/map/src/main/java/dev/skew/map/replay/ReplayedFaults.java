@@ -43,7 +43,7 @@ public record ReplayedFaults(Monitoring run, Adoption adoption, List<ApplicableF
   /** Takes the scenario of the run without the routine entries of its timeline. */
   public static ReplayedFaults of(Monitoring run, Scenario replay) {
     Scenario system = replay.withTimeline(List.of());
-    Adoption adoption = Adoption.onSystem(run.ruleGroups(), List.of(), system, false);
+    Adoption adoption = Adoption.onSystem(run.ruleGroups(), List.of(), system, /* adopts= */ false);
     // A cause that states no aims would count as aimed at all series of its component.
     InjectedCommands injected = new InjectedCommands(replay.timeline());
     Stream<ApplicableFault> causes =

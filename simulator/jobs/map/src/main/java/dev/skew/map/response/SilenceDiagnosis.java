@@ -29,11 +29,11 @@ public record SilenceDiagnosis(
 
   public SilenceDiagnosis(
       boolean isTested, String reason, List<String> missing, boolean isExcluded) {
-    this(isTested, reason, missing, isExcluded, false);
+    this(isTested, reason, missing, isExcluded, /* isTooLong= */ false);
   }
 
   public SilenceDiagnosis(boolean isTested, String reason, List<String> missing) {
-    this(isTested, reason, missing, false);
+    this(isTested, reason, missing, /* isExcluded= */ false);
   }
 
   public SilenceDiagnosis(boolean isTested, String reason) {
@@ -55,14 +55,14 @@ public record SilenceDiagnosis(
     if (!runs.isSimulated()) {
       RuleCoverage coverage = runs.coverage();
       return new SilenceDiagnosis(
-          false,
+          /* isTested= */ false,
           runs.untested()
               .orElse(coverage.gaps().isEmpty() ? "no scenario exercises it" : coverage.reason()),
           coverage.isTestable() ? List.of() : coverage.gaps().stream().map(Gap::selector).toList(),
           runs.untested().isPresent());
     }
     if (faulty.stream().anyMatch(each -> !runs.in(each).alarms().isEmpty())) {
-      return new SilenceDiagnosis(false, "fired only while the cluster started");
+      return new SilenceDiagnosis(/* isTested= */ false, "fired only while the cluster started");
     }
     SilenceDiagnosis observed =
         of(
@@ -99,7 +99,7 @@ public record SilenceDiagnosis(
       String required = Durations.format(rule.forMillis());
       return worst.isCutShort()
           ? new SilenceDiagnosis(
-              false,
+              /* isTested= */ false,
               "still pending after %s when the run ended (for: %s)".formatted(held, required))
           : new SilenceDiagnosis(
               worst.pendingMillis() > ThresholdProximity.worstOf(idle, threshold).pendingMillis(),
@@ -109,10 +109,10 @@ public record SilenceDiagnosis(
       return new SilenceDiagnosis(true, "no value can be " + condition(threshold.get()));
     }
     if (threshold.isEmpty()) {
-      return new SilenceDiagnosis(false, "condition was never true");
+      return new SilenceDiagnosis(/* isTested= */ false, "condition was never true");
     }
     if (Double.isNaN(worst.worst())) {
-      return new SilenceDiagnosis(false, "expression returned no data");
+      return new SilenceDiagnosis(/* isTested= */ false, "expression returned no data");
     }
     double idleValue = ThresholdProximity.worstOf(idle, threshold).worst();
     String observed =

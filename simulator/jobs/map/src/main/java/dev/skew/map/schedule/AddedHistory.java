@@ -51,7 +51,7 @@ public record AddedHistory(List<Experiment> experiments, List<Note> notes) {
                     filled.history().equals(scenario.history())
                         ? ""
                         : ", added for " + Lookback.describe(unfilled));
-        notes.add(new Note(text, false));
+        notes.add(new Note(text, /* isCaveat= */ false));
       }
       Lookback.warning(setup.ruleSet().groups(), isTested, filled)
           .ifPresent(warning -> notes.add(Note.caveat(scenario.name() + ": " + warning)));

@@ -320,7 +320,7 @@ public final class MapRuns {
 
   /** What it lacks if it stops now. */
   public Completion unfinished() {
-    return new Completion(true, reruns.keySet());
+    return new Completion(/* isPartial= */ true, reruns.keySet());
   }
 
   /** The results of a stage that it has finished. */

@@ -231,8 +231,8 @@ public final class BuiltInRuleAdvisor {
                     rule.candidates().group().file(),
                     rule.candidates().variant(setting).rule(),
                     reads,
-                    rule.half(false).score(setting),
-                    rule.half(true).score(setting)));
+                    rule.half(/* isHeldOut= */ false).score(setting),
+                    rule.half(/* isHeldOut= */ true).score(setting)));
   }
 
   /** The built-in recording rules that an expression depends on, transitively. */

@@ -59,7 +59,7 @@ public final class Repairs {
     this.evaluator =
         new RuleEvaluator(
             repaired,
-            false,
+            /* variesThresholds= */ false,
             rule -> Optional.empty(),
             tuned.views().stream()
                 .map(view -> view.with(each -> byAlert.getOrDefault(each, List.of())))
@@ -178,9 +178,9 @@ public final class Repairs {
     return new Proposal<>(
         new Candidates.RuleVariant(
             repair.applyTo(original.rule(), original.rule().name()), repair.reasons().size()),
-        original.with(Credit.FULL).half(true).score(),
-        version.half(true).score(),
-        true,
+        original.with(Credit.FULL).half(/* isHeldOut= */ true).score(),
+        version.half(/* isHeldOut= */ true).score(),
+        /* isHeldOut= */ true,
         List.of(),
         remarks);
   }

@@ -99,7 +99,7 @@ final class SimulatedSettings implements SettingSource<SimulatedSettings.Change>
           tried(setting).variant(),
           heldOutScore(candidates.current()),
           heldOutScore(setting),
-          true,
+          /* isHeldOut= */ true,
           benign.bounds(setting),
           caveats);
     }
@@ -110,9 +110,9 @@ final class SimulatedSettings implements SettingSource<SimulatedSettings.Change>
     this.peers = peers;
     this.benign = benign;
     this.runs = rule.runs();
-    this.heldOut = runs.half(true);
+    this.heldOut = runs.half(/* isHeldOut= */ true);
     this.candidates = runs.candidates();
-    RuleRuns selection = runs.half(false);
+    RuleRuns selection = runs.half(/* isHeldOut= */ false);
     boolean isVaried = !rule.isHeartbeat() && !rule.readsAlerts() && runs.isEvaluated();
     for (Setting each : isVaried ? candidates.settings() : List.of(candidates.current())) {
       tried.put(each, new ScoredVariant(candidates.variant(each), selection.score(each)));

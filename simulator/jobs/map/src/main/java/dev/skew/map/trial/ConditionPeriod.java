@@ -44,7 +44,7 @@ public record ConditionPeriod(
     open.forEach(
         (labels, from) -> {
           long until = from + roundedUp(endMillis - startMillis - from + 1, intervalMillis);
-          episodes.add(new ConditionPeriod(labels, from, until, true));
+          episodes.add(new ConditionPeriod(labels, from, until, /* isUnfinished= */ true));
         });
     episodes.sort(Comparator.comparingLong(ConditionPeriod::fromMillis));
     return List.copyOf(episodes);

@@ -42,7 +42,7 @@ public record Experiment(
 
   /** One fault per fault class, in rotation. An entry belongs to the class of its first fault. */
   public static Experiment byClass(Scenario scenario) {
-    return of(scenario, entry -> classOf(entry).map(NamedFault::of), true);
+    return of(scenario, entry -> classOf(entry).map(NamedFault::of), /* rotates= */ true);
   }
 
   /** One fault per timeline entry, named by its ID. Every seed runs every fault. */

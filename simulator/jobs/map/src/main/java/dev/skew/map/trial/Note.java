@@ -7,6 +7,6 @@ package dev.skew.map.trial;
  */
 public record Note(String text, boolean isCaveat) {
   public static Note caveat(String text) {
-    return new Note(text, true);
+    return new Note(text, /* isCaveat= */ true);
   }
 }

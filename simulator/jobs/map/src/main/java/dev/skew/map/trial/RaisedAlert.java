@@ -22,7 +22,7 @@ public record RaisedAlert(
 
   /** An alert that was delivered, or that something else kept from its receivers. */
   public RaisedAlert(int rule, Firing firing, long notifiedMillis, long pagedMillis, String page) {
-    this(rule, firing, notifiedMillis, pagedMillis, page, false);
+    this(rule, firing, notifiedMillis, pagedMillis, page, /* endedBeforeDue= */ false);
   }
 
   public boolean isPaging() {

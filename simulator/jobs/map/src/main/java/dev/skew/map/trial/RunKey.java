@@ -94,7 +94,7 @@ final class RunKey {
   /** What stands for a large part of a scenario in a key. */
   static Optional<String> digestOf(Object part) {
     RunKey key = new RunKey(RunKey::digestOf);
-    key.addAll(key.partsOf(part), false, 0);
+    key.addAll(key.partsOf(part), /* sorts= */ false, 0);
     return key.result().map(RunKey::digest);
   }
 
@@ -127,7 +127,7 @@ final class RunKey {
     } else if (IS_VALUE.get(value.getClass())) {
       addText(value.getClass(), value.toString());
     } else if (value instanceof Optional<?> optional) {
-      addAll(optional.stream().toList(), false, depth);
+      addAll(optional.stream().toList(), /* sorts= */ false, depth);
     } else if (value instanceof Map<?, ?> map) {
       addAll(map.entrySet(), isUnordered(map), depth);
     } else if (value instanceof Map.Entry<?, ?> entry) {
@@ -137,7 +137,7 @@ final class RunKey {
       addAll(items, items instanceof Set && isUnordered(items), depth);
     } else {
       text.append(value.getClass().getName());
-      addAll(partsOf(value), false, depth);
+      addAll(partsOf(value), /* sorts= */ false, depth);
     }
   }
 

@@ -37,6 +37,6 @@ record MonitorSettings(ConfigFile values) {
     Mapping selector = ConfigTree.emptyMap(values.origin());
     return namespace
         .map(each -> selector.withTexts("matchNames", List.of(each)))
-        .orElseGet(() -> selector.with("any", true));
+        .orElseGet(() -> selector.with("any", /* isTrue= */ true));
   }
 }

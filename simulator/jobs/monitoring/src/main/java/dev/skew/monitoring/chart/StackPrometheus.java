@@ -77,7 +77,7 @@ final class StackPrometheus {
       spec =
           withSelector(
               spec, kind + "Selector", !values.isFalse(kind + "SelectorNilUsesHelmValues"));
-      spec = withSelector(spec, kind + "NamespaceSelector", false);
+      spec = withSelector(spec, kind + "NamespaceSelector", /* defaultsToRelease= */ false);
     }
     for (String key : PLAIN_LISTS) {
       spec = withList(spec, key);

@@ -151,10 +151,10 @@ public record PartialLabels(Map<String, String> known, Set<String> unknown, bool
   }
 
   public PartialLabels opened() {
-    return new PartialLabels(known, unknown, true);
+    return new PartialLabels(known, unknown, /* isOpen= */ true);
   }
 
   public PartialLabels closed() {
-    return new PartialLabels(known, unknown, false);
+    return new PartialLabels(known, unknown, /* isOpen= */ false);
   }
 }

@@ -90,7 +90,7 @@ public final class FileTree {
   }
 
   private List<Entry> walk() {
-    visit(new Name(root, false));
+    visit(new Name(root, /* isLinked= */ false));
     return Stream.concat(namesByRealPath.values().stream().map(this::entry), unreadable.stream())
         .sorted(Comparator.comparing(each -> nameOf(each.path), ORDER))
         .toList();

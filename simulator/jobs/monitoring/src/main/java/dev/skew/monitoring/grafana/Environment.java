@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param isComplete whether it has no others
  */
 record Environment(Map<String, String> variables, boolean isComplete) {
-  static final Environment UNKNOWN = new Environment(Map.of(), false);
+  static final Environment UNKNOWN = new Environment(Map.of(), /* isComplete= */ false);
   private static final String UNKNOWN_VALUE = "${VARIABLE}";
 
   /** Matches {@code $$}, {@code $__provider{NAME}}, {@code ${NAME}} and {@code $NAME}. */

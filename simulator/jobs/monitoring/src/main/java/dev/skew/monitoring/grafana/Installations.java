@@ -189,7 +189,7 @@ final class Installations {
     }
     boolean keepsDatabase =
         !container.mountsAt("/var/lib/grafana/grafana.db").isEmpty()
-            || Environment.of(container, false).variables().keySet().stream()
+            || Environment.of(container, /* isComplete= */ false).variables().keySet().stream()
                 .anyMatch(name -> name.matches("GF_DATABASE_.*|GF_PATHS_DATA"));
     return keepsDatabase
         ? Conclusion.yes(NO_MANUAL_SETTINGS)

@@ -41,7 +41,7 @@ public record FoundRules(
 
   /** A file that is read as it is. */
   static FoundRules inPlace(String file, String text) {
-    return new FoundRules(file, text, false, List.of(), List.of());
+    return new FoundRules(file, text, /* isExtracted= */ false, List.of(), List.of());
   }
 
   /** The name for messages, whose line numbers are those of the text. */
@@ -125,7 +125,7 @@ public record FoundRules(
     return new FoundRules(
         name,
         units.stream().map(FoundRules::textOf).distinct().collect(Collectors.joining()),
-        true,
+        /* isExtracted= */ true,
         errors.stream().map(each -> each.origin() + ": " + each.text()).toList(),
         templated.stream()
             .map(each -> each.origin() + ": skipped until the template is rendered: " + each.text())

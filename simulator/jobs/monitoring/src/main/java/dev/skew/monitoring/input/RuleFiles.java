@@ -54,7 +54,7 @@ public record RuleFiles(
       Optional<ChartTemplate> template) {
 
     public Entry(Path path, String text, RuleFile rules) {
-      this(path, text, rules, false, Optional.empty());
+      this(path, text, rules, /* isExtracted= */ false, Optional.empty());
     }
 
     private boolean isLoadableByPromtool() {

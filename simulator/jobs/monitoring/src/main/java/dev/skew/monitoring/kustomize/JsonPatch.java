@@ -33,7 +33,7 @@ record JsonPatch(ConfigFile operation) {
     return operation
         .part("value")
         .map(ConfigTree::of)
-        .orElseGet(() -> new ConfigTree.Scalar("", false, operation.origin()));
+        .orElseGet(() -> new ConfigTree.Scalar("", /* isQuoted= */ false, operation.origin()));
   }
 
   private Optional<? extends ConfigTree> below(ConfigTree child, List<String> path) {

@@ -48,7 +48,7 @@ record Resource(
       change = ConfigTree.emptyMap(value.origin()).with(keys[i], change);
     }
     return with(
-        new MergePatch(false)
+        new MergePatch(/* mergesLists= */ false)
             .apply(tree, ConfigTree.emptyMap(value.origin()).with(keys[0], change)));
   }
 

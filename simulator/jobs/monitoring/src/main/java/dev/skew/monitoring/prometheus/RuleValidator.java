@@ -37,25 +37,25 @@ public final class RuleValidator {
   private static final List<Addition> ADDITIONS =
       List.of(
           new Addition(2, 26, false, List.of("clamp", "last_over_time", "sgn")),
-          new Addition(2, 29, false, List.of("present_over_time")),
-          new Addition(2, 36, false, List.of("day_of_year")),
+          new Addition(2, 29, /* isExperimental= */ false, List.of("present_over_time")),
+          new Addition(2, 36, /* isExperimental= */ false, List.of("day_of_year")),
           new Addition(
               2, 40, false, List.of("histogram_count", "histogram_sum", "histogram_fraction")),
           new Addition(2, 47, false, List.of("histogram_stddev", "histogram_stdvar")),
           new Addition(
               2, 49, true, List.of("mad_over_time", "sort_by_label", "sort_by_label_desc")),
-          new Addition(2, 51, false, List.of("histogram_avg")),
-          new Addition(2, 54, true, List.of("limitk", "limit_ratio")),
-          new Addition(2, 55, true, List.of("info")),
-          new Addition(3, 0, true, List.of("double_exponential_smoothing")),
+          new Addition(2, 51, /* isExperimental= */ false, List.of("histogram_avg")),
+          new Addition(2, 54, /* isExperimental= */ true, List.of("limitk", "limit_ratio")),
+          new Addition(2, 55, /* isExperimental= */ true, List.of("info")),
+          new Addition(3, 0, /* isExperimental= */ true, List.of("double_exponential_smoothing")),
           new Addition(
               3,
               5,
-              true,
+              /* isExperimental= */ true,
               List.of("ts_of_max_over_time", "ts_of_min_over_time", "ts_of_last_over_time")),
-          new Addition(3, 7, false, List.of("first_over_time")),
-          new Addition(3, 7, true, List.of("ts_of_first_over_time")),
-          new Addition(3, 11, true, List.of("histogram_quantiles")));
+          new Addition(3, 7, /* isExperimental= */ false, List.of("first_over_time")),
+          new Addition(3, 7, /* isExperimental= */ true, List.of("ts_of_first_over_time")),
+          new Addition(3, 11, /* isExperimental= */ true, List.of("histogram_quantiles")));
 
   private final Program program;
   private final boolean lacksExperiments;

@@ -76,7 +76,7 @@ record ServerFlags(Container container) {
             "a value for the flag " + name,
             "write the flag alone, or leave it out");
       } else if (name.matches("--?[a-z][\\w.-]{1,80}")) {
-        flags = flags.with(name, true);
+        flags = flags.with(name, /* isTrue= */ true);
       }
     }
     SCHEMA.check(flags.toFile(config), "flags", program).objections().forEach(refusals::add);

@@ -226,7 +226,7 @@ public final class AnsibleRoles {
   }
 
   private static ConfigFile file(ConfigTree tree, ConfigFile scope, String name, Subject subject) {
-    return tree.toFile(scope.id() + "/" + name, Set.of(subject), true)
+    return tree.toFile(scope.id() + "/" + name, Set.of(subject), /* isTemplate= */ true)
         .withOptionalBlocks(scope.hasOptionalBlocks() || !scope.text(JOBS).isEmpty());
   }
 }

@@ -47,7 +47,7 @@ public record ConfigFile(
       IntFunction<Origin> lines,
       Set<Subject> subjects,
       boolean isTemplate) {
-    this(id, root, problems, lines, subjects, isTemplate, false);
+    this(id, root, problems, lines, subjects, isTemplate, /* hasOptionalBlocks= */ false);
   }
 
   public ConfigFile {

@@ -62,7 +62,7 @@ public sealed interface ConfigTree {
     }
 
     public Mapping with(String key, boolean isTrue) {
-      return with(key, new Scalar(String.valueOf(isTrue), false, origin));
+      return with(key, new Scalar(String.valueOf(isTrue), /* isQuoted= */ false, origin));
     }
 
     public Mapping with(String key, List<? extends ConfigTree> items) {
@@ -115,7 +115,7 @@ public sealed interface ConfigTree {
   }
 
   static Scalar text(String text, Origin origin) {
-    return new Scalar(text, true, origin);
+    return new Scalar(text, /* isQuoted= */ true, origin);
   }
 
   static Mapping emptyMap(Origin origin) {

@@ -28,7 +28,7 @@ public record DataSource(
     boolean isVictoria,
     Optional<Target> endpoint) {
   DataSource(List<PrometheusServer> servers, boolean isComplete, Conclusion isQueried) {
-    this(servers, isComplete, isQueried, false, Optional.empty());
+    this(servers, isComplete, isQueried, /* isVictoria= */ false, Optional.empty());
   }
 
   /** One whose series the files do not show. */

@@ -14,11 +14,11 @@ import java.util.Optional;
  */
 public record Program(String name, Optional<Version> version, boolean isStrict) {
   public static Program strict(String name, Optional<Version> version) {
-    return new Program(name, version, true);
+    return new Program(name, version, /* isStrict= */ true);
   }
 
   public static Program lenient(String name) {
-    return new Program(name, Optional.empty(), false);
+    return new Program(name, Optional.empty(), /* isStrict= */ false);
   }
 
   /** Returns false if the version is not known. */

@@ -80,7 +80,7 @@ public record Relabeling(List<Step> steps) {
               Action.valueOf(textOr(step, "action", "replace").toUpperCase(Locale.ROOT)),
               step.texts(step.has("sourceLabels") ? "sourceLabels" : "source_labels"),
               textOr(step, "separator", ";"),
-              AnchoredRegex.compile(regex, true),
+              AnchoredRegex.compile(regex, /* dotAll= */ true),
               Math.max(1, Integer.parseInt(textOr(step, "modulus", "1"))),
               target,
               textOr(step, "replacement", "$1")));
@@ -124,7 +124,7 @@ public record Relabeling(List<Step> steps) {
             step.config.isPresent() ? drops(step.config.get(), labels) : Answer.UNKNOWN;
         mayBeDropped |= isDropped.isPossible();
         if (isDropped == Answer.YES) {
-          return new Result(labels, Optional.of(step.origin), true);
+          return new Result(labels, Optional.of(step.origin), /* mayBeDropped= */ true);
         }
         labels = step.config.isPresent() ? rewrite(step.config.get(), labels) : PartialLabels.ANY;
       } catch (IllegalArgumentException beyondLimits) {
@@ -226,7 +226,7 @@ public record Relabeling(List<Step> steps) {
     Labels after = RelabelConfig.process(before, List.of(step), Mode.V3);
     return labels
         .without(before.names())
-        .overriddenBy(new PartialLabels(after.toMap(), Set.of(), false));
+        .overriddenBy(new PartialLabels(after.toMap(), Set.of(), /* isOpen= */ false));
   }
 
   /** The step after which a label is gone for good, whatever its value was. */

@@ -91,7 +91,7 @@ public record ScrapeConfig(
    */
   public Relabeling.Result seriesOf(String metric, Target target) {
     if (isOfScrape(metric)) {
-      return new Relabeling.Result(target.labels(), Optional.empty(), false);
+      return new Relabeling.Result(target.labels(), Optional.empty(), /* mayBeDropped= */ false);
     }
     PartialLabels labels = target.labels();
     PartialLabels present =

@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Finds the files of {@code file_sd_configs}. */
 public interface TargetFiles {
-  TargetFiles UNKNOWN = pattern -> new Content(List.of(), false);
+  TargetFiles UNKNOWN = pattern -> new Content(List.of(), /* isComplete= */ false);
 
   /**
    * What a pattern matches.

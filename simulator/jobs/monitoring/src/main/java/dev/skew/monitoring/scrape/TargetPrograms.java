@@ -83,7 +83,7 @@ public final class TargetPrograms {
     List<String> names = namesOf(job, target, containers);
     List<String> withJob = Stream.concat(names.stream(), Stream.of(job.name())).distinct().toList();
     if (federates(job)) {
-      return new Program(Role.COLLECTOR, Optional.empty(), withJob, false);
+      return new Program(Role.COLLECTOR, Optional.empty(), withJob, /* isOtherService= */ false);
     }
     if (isKubeletItself(job, target, names)) {
       return new Program(Role.KUBELET, Optional.empty(), List.of("kubelet"), false);

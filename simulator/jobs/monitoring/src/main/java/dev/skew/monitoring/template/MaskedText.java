@@ -7,7 +7,7 @@ package dev.skew.monitoring.template;
  */
 public record MaskedText(String text, boolean hasOptionalBlocks) {
   public static MaskedText unchanged(String text) {
-    return new MaskedText(text, false);
+    return new MaskedText(text, /* hasOptionalBlocks= */ false);
   }
 
   public static MaskedText of(String template, TemplateLanguage language) {

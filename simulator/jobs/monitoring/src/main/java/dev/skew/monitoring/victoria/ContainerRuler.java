@@ -55,7 +55,7 @@ record ContainerRuler(Container container) implements RuleLoading {
             origin,
             this,
             List.of(),
-            true,
+            /* hasUnknownJobs= */ true,
             List.of(),
             alerting,
             Optional.of(container),

@@ -126,7 +126,7 @@ public final class VictoriaStack {
         Stream.of("configSecret", "configRawYaml")
             .allMatch(key -> values.text("alertmanager", "spec", key).isEmpty());
     if (usesValues && values.isTrue("alertmanager", "useManagedConfig")) {
-      spec = out.map().with("disableNamespaceMatcher", true).mergedWith(spec);
+      spec = out.map().with("disableNamespaceMatcher", /* isTrue= */ true).mergedWith(spec);
       out.add(
           object("VMAlertmanagerConfig", fullName, out.map())
               .with("spec", map("alertmanager", "config")));

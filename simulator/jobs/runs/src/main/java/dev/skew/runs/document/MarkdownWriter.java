@@ -64,7 +64,7 @@ public final class MarkdownWriter implements Block.Handler<MarkdownWriter.Fragme
   /** The whole document, for a file or a wiki. */
   public static String page(Document document) {
     StringBuilder text = new StringBuilder();
-    new MarkdownWriter(false, 1)
+    new MarkdownWriter(/* isComment= */ false, 1)
         .fragments(document)
         .forEach(each -> each.appendTo(text, Integer.MAX_VALUE));
     return text.toString();
@@ -73,7 +73,7 @@ public final class MarkdownWriter implements Block.Handler<MarkdownWriter.Fragme
   /** A pull request comment, which folds details, fits GitHub's limit and notifies no one. */
   public static String comment(Document document) {
     StringBuilder text = new StringBuilder();
-    for (Fragment each : new MarkdownWriter(true, 2).fragments(document)) {
+    for (Fragment each : new MarkdownWriter(/* isComment= */ true, 2).fragments(document)) {
       int limit = Math.min(MAX_COMMENT_CHARACTERS, text.length() + MAX_SECTION_CHARACTERS);
       if (!each.appendTo(text, limit)) {
         text.append(CUT);

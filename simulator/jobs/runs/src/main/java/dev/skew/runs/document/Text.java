@@ -27,16 +27,16 @@ public record Text(List<Span> spans) {
   }
 
   public static Text of(Tone tone, String text) {
-    return new Text(List.of(new Span(text, tone, false, "")));
+    return new Text(List.of(new Span(text, tone, /* isCode= */ false, "")));
   }
 
   public static Text code(String text) {
-    return new Text(List.of(new Span(text, Tone.PLAIN, true, "")));
+    return new Text(List.of(new Span(text, Tone.PLAIN, /* isCode= */ true, "")));
   }
 
   /** Links to the section or row with this ID. Only HTML shows links. */
   public static Text link(String text, String target) {
-    return new Text(List.of(new Span(text, Tone.PLAIN, false, target)));
+    return new Text(List.of(new Span(text, Tone.PLAIN, /* isCode= */ false, target)));
   }
 
   /** Prose whose author has put code between backticks. An unmatched backtick is plain text. */

@@ -143,7 +143,7 @@ public final class OutputFile implements AutoCloseable {
   /** A {@linkplain #generated generated} file that only its owner can read. */
   public static OutputFile secret(Path file) {
     try {
-      return new OutputFile(file, file, createBeside(file, "", true), null);
+      return new OutputFile(file, file, createBeside(file, "", /* isPrivate= */ true), null);
     } catch (IOException e) {
       throw new OutputException(file, e);
     }

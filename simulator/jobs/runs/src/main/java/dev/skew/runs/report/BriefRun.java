@@ -25,7 +25,7 @@ public final class BriefRun {
   /** The verdict, the steps, the impact on users, the alerts and what followed the fault. */
   public static Document of(OverviewSections events) {
     Report report = events.report();
-    List<Block> blocks = new ArrayList<>(events.all(false));
+    List<Block> blocks = new ArrayList<>(events.all(/* isFull= */ false));
     blocks.add(violations(report));
     blocks.add(RunSections.expectations("Other expectations", unmetOutsideSteps(report)));
     blocks.add(notableEvents(report));

@@ -87,7 +87,7 @@ public record OverviewSections(Report report, RunOverview overview, Routing rout
   }
 
   Block alertsWithEveryFiring() {
-    return alerts(Integer.MAX_VALUE, true);
+    return alerts(Integer.MAX_VALUE, /* explainsUndelivered= */ true);
   }
 
   private Block alerts(int maxFirings, boolean explainsUndelivered) {

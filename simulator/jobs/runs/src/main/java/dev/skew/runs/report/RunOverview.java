@@ -62,7 +62,7 @@ public final class RunOverview implements RunListener {
 
   /** Takes alerts from a monitoring system that listens to the same run. */
   public static RunOverview reading(RunRequest request, Monitoring monitoring) {
-    return new RunOverview(request, monitoring, false);
+    return new RunOverview(request, monitoring, /* ownsMonitoring= */ false);
   }
 
   /** Evaluates rules itself, unless the run is too large to do so by default. */
@@ -77,7 +77,7 @@ public final class RunOverview implements RunListener {
         isMonitoredAnyway || nodeMinutes <= MAX_NODE_MINUTES
             ? new Monitoring(request, rules)
             : null,
-        true);
+        /* ownsMonitoring= */ true);
   }
 
   @Override

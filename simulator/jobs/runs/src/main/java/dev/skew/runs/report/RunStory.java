@@ -21,13 +21,13 @@ public final class RunStory {
      */
     public static final List<Room> CHOICES =
         List.of(
-            new Room(12, 8, 4, 8, true),
-            new Room(10, 6, 2, 6, true),
-            new Room(8, 5, 1, 5, true),
-            new Room(8, 5, 1, 5, false),
-            new Room(7, 4, 1, 4, false),
-            new Room(6, 3, 1, 3, false),
-            new Room(5, 2, 1, 3, false));
+            new Room(12, 8, 4, 8, /* explains= */ true),
+            new Room(10, 6, 2, 6, /* explains= */ true),
+            new Room(8, 5, 1, 5, /* explains= */ true),
+            new Room(8, 5, 1, 5, /* explains= */ false),
+            new Room(7, 4, 1, 4, /* explains= */ false),
+            new Room(6, 3, 1, 3, /* explains= */ false),
+            new Room(5, 2, 1, 3, /* explains= */ false));
   }
 
   private final FaultStory faults;

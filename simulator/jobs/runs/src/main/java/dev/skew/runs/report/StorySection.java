@@ -30,12 +30,12 @@ public final class StorySection {
   static Section brief(List<StepResult> steps, Instant start) {
     String key =
         "Below, times count from %s, and #1 is the first command.".formatted(TIME.format(start));
-    return of(steps, false).then(Paragraph.of(Tone.FAINT, key));
+    return of(steps, /* isFull= */ false).then(Paragraph.of(Tone.FAINT, key));
   }
 
   /** The section with the commands, and what the run showed of each step. */
   public static Section full(List<StepResult> steps) {
-    return of(steps, true);
+    return of(steps, /* isFull= */ true);
   }
 
   private static Section of(List<StepResult> steps, boolean isFull) {

@@ -110,7 +110,7 @@ final class MonitoringDraft {
                 profile.setJob(
                     job,
                     ScrapeSettingsText.ofTargets(
-                        ofFirstJob(targets), false, job.describesOthers())));
+                        ofFirstJob(targets), /* isOneMachine= */ false, job.describesOthers())));
     Set<String> otherJobs = new TreeSet<>();
     scrapes
         .server()

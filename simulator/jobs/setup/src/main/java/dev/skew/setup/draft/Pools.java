@@ -113,17 +113,17 @@ final class Pools {
           runtime.hasProcesses()
               ? workers.applyAsInt(caller)
               : runtime.pool().orElse(runtime.stack().pool());
-      return new Pool(caller, call, open, false);
+      return new Pool(caller, call, open, /* isAssumed= */ false);
     }
     Optional<Integer> stated = isSql ? sizeInVariable(caller) : Optional.empty();
     if (stated.isPresent()) {
       int size = stated.get();
       written.put(call, Entries.of("size", size, "idle", Math.min(size, IDLE)));
-      return new Pool(caller, call, size, false);
+      return new Pool(caller, call, size, /* isAssumed= */ false);
     }
     notes.assume("The sizes of the connection pools");
     written.put(call, needed);
-    return new Pool(caller, call, needed, true);
+    return new Pool(caller, call, needed, /* isAssumed= */ true);
   }
 
   /** The answer itself is written later, like any other. */

@@ -16,7 +16,7 @@ record Site(String host, String namespace, boolean hasTls, List<String> otherHos
   static final Site UNNAMED = at("");
 
   static Site at(String host) {
-    return new Site(host, "", false, List.of());
+    return new Site(host, "", /* hasTls= */ false, List.of());
   }
 
   Site with(Inventory.Route route) {

@@ -180,7 +180,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
                               scenario,
                               profile.isBlank() ? "metrics: []\n" : profile,
                               DraftGraph.EMPTY,
-                              true);
+                              /* isHealthy= */ true);
                         }));
   }
 
@@ -241,7 +241,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     askAboutUnusedCorrections(nodes, corrected, graph, notes);
     ScenarioText text = new ScenarioText(order, nodes.aliases(), load, monitoring, notes);
     String scenario = text.write(layout, zones, places, inventory.hasDockerRestarts());
-    return new Starter(scenario, profile.text(), graph, true);
+    return new Starter(scenario, profile.text(), graph, /* isHealthy= */ true);
   }
 
   private static void nameRoutesAndQueues(

@@ -38,7 +38,7 @@ final class Timeline {
     boolean isGap = time - end > GAP_FACTOR * step && spans.size() < MAX_SPANS;
     if (!isGap && !spans.isEmpty() && !spans.get(spans.size() - 1).isGap) {
       Span last = spans.remove(spans.size() - 1);
-      spans.add(new Span(last.from, time, last.increase + increase, false));
+      spans.add(new Span(last.from, time, last.increase + increase, /* isGap= */ false));
     } else {
       spans.add(new Span(end, time, increase, isGap));
     }
@@ -54,7 +54,7 @@ final class Timeline {
     for (Span span : all.sorted(Comparator.comparing(Span::from)).toList()) {
       boolean isJoined = !union.isEmpty() && span.from <= union.get(union.size() - 1).to;
       Span last = isJoined ? union.remove(union.size() - 1) : span;
-      union.add(new Span(last.from, Math.max(last.to, span.to), 0, false));
+      union.add(new Span(last.from, Math.max(last.to, span.to), 0, /* isGap= */ false));
     }
     return union;
   }

@@ -386,7 +386,7 @@ final class ComposeService {
     return attribute("labels").entrySet().stream()
         .filter(label -> ROUTER.matcher(label.getKey()).matches())
         .map(Map.Entry::getValue)
-        .map(rule -> Inventory.Route.ofTraefik(rule, name, "", false))
+        .map(rule -> Inventory.Route.ofTraefik(rule, name, "", /* hasTls= */ false))
         .toList();
   }
 }

@@ -66,10 +66,10 @@ record DeploymentChoice(
           || (isMarginal && environments.rank(ofCompose) <= Environments.DEFAULT_RANK)
           || prefersCompose(environments.rank(ofCompose), environments.rank(ofManifests))) {
         repository.composeFiles().forEach(file -> available.add(environments.of(file.path())));
-        return new DeploymentChoice(ofCompose, true, compose, available);
+        return new DeploymentChoice(ofCompose, /* isCompose= */ true, compose, available);
       }
     }
-    return new DeploymentChoice(ofManifests, false, compose, available);
+    return new DeploymentChoice(ofManifests, /* isCompose= */ false, compose, available);
   }
 
   private static boolean hasProduction(Repository repository, Environments environments) {

@@ -96,7 +96,7 @@ final class RenderedLines {
         if (original.textAt("kind").equals(object.textAt("kind"))
             && object.textAt("metadata", "name").contains(name)) {
           valuesAt(original, placeOf(value))
-              .filter(each -> isSame(value, each, true))
+              .filter(each -> isSame(value, each, /* isOutermost= */ true))
               .findFirst()
               .ifPresent(
                   each ->
@@ -138,7 +138,7 @@ final class RenderedLines {
                         : isSame(
                             Objects.requireNonNull(entries.get(each.getKey())),
                             each.getValue(),
-                            false));
+                            /* isOutermost= */ false));
   }
 
   /** A text that several lines have, or that is only a key, shows no place. */

@@ -108,7 +108,7 @@ record Repository(
       List<Part> parts = new ArrayList<>();
       for (SourceFile chart : deployedCharts) {
         List<SourceFile> own = values.stream().filter(each -> charts.areFor(each, chart)).toList();
-        parts.add(part(Part.Kind.CHART, chart, own, true));
+        parts.add(part(Part.Kind.CHART, chart, own, /* deploys= */ true));
       }
       parts.addAll(takeKustomizations());
       List<SourceFile> composeFiles = take(documents::isCompose);

@@ -37,7 +37,7 @@ final class Unread {
 
   /** Adds something that can be the application, as opposed to a data store or a cluster add-on. */
   void addApplication(String name, String remedy) {
-    add(name, true, remedy);
+    add(name, /* canBeApplication= */ true, remedy);
   }
 
   /**

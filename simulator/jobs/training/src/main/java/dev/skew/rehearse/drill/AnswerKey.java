@@ -48,8 +48,8 @@ record AnswerKey(
         incident.classes(),
         List.of(),
         nodeSets(incident, locations),
-        false,
-        false,
+        /* needsPlace= */ false,
+        /* acceptsGroup= */ false,
         HiddenFault.LOOKBACK_NANOS);
   }
 
@@ -80,7 +80,7 @@ record AnswerKey(
         isOfService ? SERVICE_SYMPTOMS : List.of(),
         nodeSets,
         isOfService || locations.namesNodes(incident.fault()),
-        false,
+        /* acceptsGroup= */ false,
         HiddenFault.COURSE_LOOKBACK_NANOS);
   }
 
@@ -94,7 +94,7 @@ record AnswerKey(
         Stream.concat(symptoms.stream(), lookUp(LOOKS_LIKE, incident.classes())).toList(),
         nodeSets,
         needsPlace,
-        true,
+        /* acceptsGroup= */ true,
         lookbackNanos);
   }
 

@@ -34,7 +34,7 @@ public record Communication(
 
   /** Creates a record without feedback, as responders may see it during the drill. */
   public Communication(OptionalLong affectedNanos, List<Remark> remarks) {
-    this(affectedNanos, remarks, Map.of(), List.of(), false);
+    this(affectedNanos, remarks, Map.of(), List.of(), /* gaveFalseAllClear= */ false);
   }
 
   /** The communication of a drill that has ended. */

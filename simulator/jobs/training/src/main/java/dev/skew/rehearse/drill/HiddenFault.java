@@ -96,7 +96,7 @@ public record HiddenFault(
         hint,
         acceptedNodeSets,
         needsPlace,
-        false,
+        /* acceptsGroup= */ false,
         List.of(),
         startNanos,
         resolvedNanos,

@@ -138,7 +138,7 @@ public final class ScoreReader {
             "",
             "",
             List.of(nodes),
-            false,
+            /* needsPlace= */ false,
             nanos(json.path("began")),
             nanos(json.path("resolved")),
             nanos(json.path("resolved")),

@@ -79,7 +79,7 @@ public final class Exam {
       String left = seeds.isEmpty() ? "any" : String.valueOf(seeds.size() - played(drill));
       rows.add(List.of(drill.name(), String.valueOf(drill.level().number()), left, drill.title()));
     }
-    return Columns.align(rows, 2, false);
+    return Columns.align(rows, 2, /* padsLast= */ false);
   }
 
   /**

@@ -62,7 +62,7 @@ public final class Answers {
     Optional<String> exact =
         right.stream().filter(each -> canonical(each).equals(canonical(typed))).findFirst();
     if (exact.isPresent()) {
-      return new Verdict(exact, false);
+      return new Verdict(exact, /* isUnclear= */ false);
     }
     List<String> rest = new ArrayList<>(words(typed));
     List<String> named = new ArrayList<>();
@@ -72,7 +72,7 @@ public final class Answers {
       }
     }
     if (named.isEmpty()) {
-      return new Verdict(Optional.empty(), false);
+      return new Verdict(Optional.empty(), /* isUnclear= */ false);
     }
     boolean isClear = rest.stream().noneMatch(word -> isRival(word, named.get(0), question));
     return new Verdict(isClear ? Optional.of(named.get(0)) : Optional.empty(), !isClear);

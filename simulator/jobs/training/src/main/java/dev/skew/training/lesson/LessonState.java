@@ -30,7 +30,7 @@ public record LessonState(
   }
 
   static LessonState at(Start first) {
-    return new LessonState(List.of(first), null, "", false, 0);
+    return new LessonState(List.of(first), null, "", /* isFinished= */ false, 0);
   }
 
   /** The number of the current step, from 1. */
@@ -66,10 +66,10 @@ public record LessonState(
   }
 
   LessonState finished() {
-    return new LessonState(starts, lineNanos, answer, true, rewinds);
+    return new LessonState(starts, lineNanos, answer, /* isFinished= */ true, rewinds);
   }
 
   LessonState backTo(int step) {
-    return new LessonState(starts.subList(0, step), null, "", false, rewinds + 1);
+    return new LessonState(starts.subList(0, step), null, "", /* isFinished= */ false, rewinds + 1);
   }
 }

@@ -78,12 +78,12 @@ record Slips(Tutor tutor, Stage stage) {
             && made.stream().noneMatch(each -> expected.stream().anyMatch(each::hasEffectOf));
     boolean isOtherRepair = !change.isHarmful() && expected.stream().anyMatch(change::staysWithin);
     if (!isChoice && !isOtherRepair && !change.sparesServers()) {
-      return Optional.of(new Finding(step, sentence(step, change, expected), true));
+      return Optional.of(new Finding(step, sentence(step, change, expected), /* derails= */ true));
     }
     boolean isAttempt = isOtherRepair || expected.stream().anyMatch(change::isKindOf);
     boolean isLacking = stage == Stage.ACT || (stage == Stage.WAIT && isChoice && !isOtherRepair);
     return step == current() && isAttempt && isLacking
-        ? Optional.of(new Finding(step, sentence(step, change, expected), false))
+        ? Optional.of(new Finding(step, sentence(step, change, expected), /* derails= */ false))
         : Optional.empty();
   }
 
@@ -163,7 +163,7 @@ record Slips(Tutor tutor, Stage stage) {
             ? "You did a part of step %d. It also asks for this: %s."
                 .formatted(current(), inWords(missing))
             : SAME_EFFECT.formatted(current(), inWords(others), inWords(missing));
-    return Optional.of(new Finding(current(), sentence, false));
+    return Optional.of(new Finding(current(), sentence, /* derails= */ false));
   }
 
   private static String inWords(List<Change> changes) {

@@ -137,8 +137,8 @@ final class LiveDrill implements Session, AutoCloseable {
       session.bastion().cancel(trainee);
     }
     return answer == null
-        ? new Step(shell.output(), false, isSkipping)
-        : new Step(answer, true, false);
+        ? new Step(shell.output(), /* isLast= */ false, isSkipping)
+        : new Step(answer, /* isLast= */ true, /* isSkipping= */ false);
   }
 
   /**

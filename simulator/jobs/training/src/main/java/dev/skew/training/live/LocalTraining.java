@@ -229,7 +229,7 @@ public final class LocalTraining implements Training {
       DrillReport report = live.finish();
       record(request, assignment, report.score());
       return new Debrief(
-          Briefing.of(assignment.drill(), false),
+          Briefing.of(assignment.drill(), /* isSurprise= */ false),
           assignment.seed(),
           report.score(),
           report.explanation(),

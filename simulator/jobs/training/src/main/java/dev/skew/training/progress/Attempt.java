@@ -110,9 +110,9 @@ public record Attempt(
         score.required("medal").asText(),
         seconds(score.path("timeToMitigate")),
         seconds(score.path("timeToResolve")),
-        false,
-        false,
-        false,
+        /* isAbandoned= */ false,
+        /* isTeam= */ false,
+        /* isPractice= */ false,
         new Conduct(read.isAssisted(), toldUsers));
   }
 
@@ -135,7 +135,7 @@ public record Attempt(
         timeToMitigate,
         timeToResolve,
         isAbandoned,
-        true,
+        /* isTeam= */ true,
         isPractice,
         conduct);
   }

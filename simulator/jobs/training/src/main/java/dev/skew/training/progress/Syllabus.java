@@ -25,7 +25,7 @@ public record Syllabus(String name, String title, List<Briefing> drills, List<Ou
     return new Syllabus(
         course.name(),
         course.title(),
-        course.drills().stream().map(drill -> Briefing.of(drill, false)).toList(),
+        course.drills().stream().map(drill -> Briefing.of(drill, /* isSurprise= */ false)).toList(),
         course.lessons().stream().map(each -> Outline.of(each.lesson())).toList());
   }
 

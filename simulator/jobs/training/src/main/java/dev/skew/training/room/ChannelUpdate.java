@@ -42,7 +42,7 @@ public record ChannelUpdate(List<Indexed> entries, boolean isPartial, String cur
   public static ChannelUpdate whole(List<ChannelEntry> channel) {
     List<Indexed> all =
         IntStream.range(0, channel.size()).mapToObj(i -> new Indexed(i, channel.get(i))).toList();
-    return new ChannelUpdate(all, false, cursorOf(channel));
+    return new ChannelUpdate(all, /* isPartial= */ false, cursorOf(channel));
   }
 
   /** What has changed since the reading that returned a cursor. */

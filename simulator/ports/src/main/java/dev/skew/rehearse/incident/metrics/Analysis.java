@@ -64,7 +64,7 @@ public final class Analysis {
    * Analyzes metrics with the call graph and the services of the user's scenario, if there is one.
    */
   public static Analysis of(RecordedMetrics metrics, @Nullable Scenario own) {
-    ServerInventory servers = ServerInventory.of(metrics, false);
+    ServerInventory servers = ServerInventory.of(metrics, /* wantsHosts= */ false);
     boolean hasServers = !servers.servers().isEmpty();
     // Servers count their own requests under the names that services use.
     Set<String> targets =

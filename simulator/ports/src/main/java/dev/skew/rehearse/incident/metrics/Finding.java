@@ -84,7 +84,7 @@ public record Finding(
     public static final Kind SCRAPE_FAILURE = fault("scrape failure", "", "none");
 
     public static Kind fault(String label, String template, String topics) {
-      return new Kind(label, template, topics, false);
+      return new Kind(label, template, topics, /* isAction= */ false);
     }
 
     public static Kind fault(String label, ChaosLine command, String topics) {
@@ -92,7 +92,7 @@ public record Finding(
     }
 
     public static Kind action(String label, ChaosLine command, String topics) {
-      return new Kind(label, command.on(NODES).toString(), topics, true);
+      return new Kind(label, command.on(NODES).toString(), topics, /* isAction= */ true);
     }
   }
 

@@ -207,7 +207,7 @@ record ServerInventory(
               prefix -> counterpart(each, prefix, each.beside(prefix), targets, isRelabeled)));
     }
     counterparts.removeIf(each -> !each.target().isPresent());
-    return new ServerInventory(counterparts, false, List.of());
+    return new ServerInventory(counterparts, /* isResampled= */ false, List.of());
   }
 
   private static RecordedTarget counterpart(

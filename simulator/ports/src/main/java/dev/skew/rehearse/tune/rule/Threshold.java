@@ -37,7 +37,7 @@ public record Threshold(Binary comparison, boolean isOnRight, double value) {
       return Optional.empty();
     }
     return number(binary.right())
-        .map(value -> new Threshold(binary, true, value))
+        .map(value -> new Threshold(binary, /* isOnRight= */ true, value))
         .or(() -> number(binary.left()).map(value -> new Threshold(binary, false, value)));
   }
 

@@ -43,7 +43,7 @@ final class Assignments {
                         value -> {
                           if (isTemporary) {
                             String old = context.variables().value(name, "");
-                            context.variables().hide(name, false);
+                            context.variables().hide(name, /* inFunction= */ false);
                             context.variables().export(name, old);
                           }
                           set(context, name, key, value, assignment.isAppend());

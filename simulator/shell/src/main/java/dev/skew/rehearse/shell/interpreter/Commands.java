@@ -159,7 +159,7 @@ final class Commands {
 
   private static Task<Integer> execute(
       Context context, Command.Simple command, List<String> words) {
-    context.variables().enter(false);
+    context.variables().enter(/* isFunction= */ false);
     return Task.always(
         () ->
             Task.each(command.assignments(), each -> Assignments.perform(context, each, true))
@@ -184,7 +184,7 @@ final class Commands {
     variables.put(
         array.name(), declared.marked('r', declared.is('r') && !declared.elements().isEmpty()));
     return Task.always(
-        () -> Assignments.perform(context, array, false),
+        () -> Assignments.perform(context, array, /* isTemporary= */ false),
         () ->
             variables.put(array.name(), variables.get(array.name()).marked('r', declared.is('r'))));
   }
@@ -202,7 +202,7 @@ final class Commands {
       return program(context, words);
     }
     Context inner = context.deeper();
-    context.variables().enter(true);
+    context.variables().enter(/* isFunction= */ true);
     return Task.always(
         () ->
             FlowBuiltins.routine(

@@ -172,7 +172,7 @@ final class Completions {
   private Stream<String> files(String word) {
     String directory = word.substring(0, word.lastIndexOf('/') + 1);
     Call.Environment environment =
-        new Call.Environment(Map.of(), state.directory, state.user, true);
+        new Call.Environment(Map.of(), state.directory, state.user, /* isTerminal= */ true);
     Call call = new Call("bash", List.of(), Input.terminal(), state.host, 0, environment);
     try {
       String path =

@@ -86,14 +86,14 @@ final class Expander {
     }
     if (part instanceof Word.Calculation calculation) {
       return number(calculation.expression())
-          .map(value -> List.of(WordFragment.of(String.valueOf(value), true)));
+          .map(value -> List.of(WordFragment.of(String.valueOf(value), /* isQuoted= */ true)));
     }
     if (part instanceof Word.Substitution substitution) {
       return output(substitution.command())
           .map(text -> List.of(WordFragment.of(withoutLineEnds(text), substitution.isQuoted())));
     }
     return output(((Word.ProcessSubstitution) part).command())
-        .map(text -> List.of(WordFragment.of(pipe(text), true)));
+        .map(text -> List.of(WordFragment.of(pipe(text), /* isQuoted= */ true)));
   }
 
   private Task<String> output(Command command) {

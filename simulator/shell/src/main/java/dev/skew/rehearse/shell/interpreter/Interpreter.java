@@ -96,7 +96,7 @@ final class Interpreter {
     if (command instanceof Command.Case selection) {
       return new Expander(context)
           .text(selection.subject())
-          .then(subject -> select(context, subject, selection.arms(), false));
+          .then(subject -> select(context, subject, selection.arms(), /* fallsThrough= */ false));
     }
     if (command instanceof Command.Definition definition) {
       ShellState.define(context.state().functions, definition.name(), definition);
@@ -121,7 +121,7 @@ final class Interpreter {
         () -> {
           boolean hasNext = values.hasNext();
           if (hasNext) {
-            Assignments.set(context, loop.name(), "0", values.next(), false);
+            Assignments.set(context, loop.name(), "0", values.next(), /* isAppend= */ false);
           }
           return Task.of(hasNext);
         };
@@ -149,7 +149,7 @@ final class Interpreter {
                         isTrue ->
                             isTrue
                                 ? run(context, body).map(status -> new Iteration(false, status))
-                                : Task.of(new Iteration(true, last))),
+                                : Task.of(new Iteration(/* isLast= */ true, last))),
             Interpreter::handleLoopJump)
         .then(
             iteration -> {
@@ -182,7 +182,7 @@ final class Interpreter {
               if (!fallsThrough
                   && patterns.stream()
                       .noneMatch(each -> context.job().matches(new Glob(each), subject))) {
-                return select(context, subject, rest, false);
+                return select(context, subject, rest, /* fallsThrough= */ false);
               }
               Task<Integer> body = run(context, arm.body());
               return arm.terminator().equals(";;") || rest.isEmpty()

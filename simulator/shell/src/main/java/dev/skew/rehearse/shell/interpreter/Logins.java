@@ -220,7 +220,7 @@ final class Logins {
           isDirectory
               ? target.path() + "/" + source.path().substring(source.path().lastIndexOf('/') + 1)
               : target.path();
-      return context.drive(files.write(target.call(), failing, text, false));
+      return context.drive(files.write(target.call(), failing, text, /* isAppend= */ false));
     } catch (FileException e) {
       return context.printError(1, "scp: " + failing + ": " + e.getMessage());
     }

@@ -74,7 +74,7 @@ final class OutputBuiltins {
     Escapes.Echoed echoed =
         flags.lastIndexOf('e') > flags.lastIndexOf('E')
             ? Escapes.echo(text)
-            : new Escapes.Echoed(text, false);
+            : new Escapes.Echoed(text, /* isCut= */ false);
     return context.print(echoed.text() + (echoed.isCut() || flags.contains("n") ? "" : "\n"));
   }
 
@@ -150,7 +150,7 @@ final class OutputBuiltins {
       BigDecimal next = value;
       return isBeyond(next)
           ? context.print(count == 0 ? "" : text + "\n")
-          : context.print(text.toString()).then(written -> from(next, false));
+          : context.print(text.toString()).then(written -> from(next, /* isFirst= */ false));
     }
 
     private boolean isBeyond(BigDecimal value) {
@@ -259,7 +259,7 @@ final class OutputBuiltins {
       Turn creation =
           arguments.has("-d")
               ? context.files().createDirectory(context.call(), path.toString(), false)
-              : context.files().write(context.call(), path.toString(), "", true);
+              : context.files().write(context.call(), path.toString(), "", /* isAppend= */ true);
       return context.drive(creation).then(created -> context.print(path + "\n"));
     } catch (FileException e) {
       throw Jump.failure(

@@ -123,7 +123,7 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
           .text(argument)
           .map(
               value -> {
-                Assignments.set(context, parameter.name(), index, value, false);
+                Assignments.set(context, parameter.name(), index, value, /* isAppend= */ false);
                 return pieces(List.of(value), "");
               });
     }
@@ -216,7 +216,7 @@ record Parameters(Context context, Expander expander, Word.Parameter parameter) 
       return List.of(
           WordFragment.of(
               String.join(separators.substring(0, Math.min(1, separators.length())), values),
-              true));
+              /* isQuoted= */ true));
     }
     List<WordFragment> pieces = new ArrayList<>();
     for (String value : values) {

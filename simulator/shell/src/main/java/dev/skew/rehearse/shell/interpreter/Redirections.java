@@ -123,7 +123,7 @@ final class Redirections {
               Sink unsent =
                   text -> {
                     if (!text.isBlank()) {
-                      context.job().print(true, warning);
+                      context.job().print(/* isError= */ true, warning);
                     }
                     return Task.OK;
                   };
@@ -155,7 +155,7 @@ final class Redirections {
       closings.add(() -> write(call, path, buffer.text(), isAppend));
       return setStreams(streams.with(descriptor, buffer));
     }
-    Sink file = text -> write(call, path, text, true);
+    Sink file = text -> write(call, path, text, /* isAppend= */ true);
     return write(call, path, "", isAppend)
         .then(
             status -> {

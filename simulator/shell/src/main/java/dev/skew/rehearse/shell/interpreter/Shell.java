@@ -396,7 +396,7 @@ public final class Shell {
             state,
             Streams.of(inner, call.stdin(), environment.isTerminal()),
             call.depth(),
-            false);
+            /* isTested= */ false);
     List<String> words = Stream.concat(Stream.of(call.tool()), call.words().stream()).toList();
     return new Fiber()
         .start(

@@ -97,7 +97,7 @@ final class StateBuiltins {
       }
       String name = declared.group(1);
       if (isLocal) {
-        variables.hide(name, true);
+        variables.hide(name, /* inFunction= */ true);
       }
       mark(variables, name, letters.replaceAll("[^aAi]", ""), true);
       if (declared.group(3) != null) {

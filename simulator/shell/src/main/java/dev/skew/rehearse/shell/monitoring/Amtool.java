@@ -174,7 +174,7 @@ final class Amtool {
               entry.author(),
               entry.comment()));
     }
-    return Turn.print(Columns.align(rows, 2, true));
+    return Turn.print(Columns.align(rows, 2, /* padsLast= */ true));
   }
 
   /** The simple format has no start and update times. */
@@ -246,7 +246,7 @@ final class Amtool {
     Routing routing = view.alertmanager.routing();
     if (!args.operand(2).equals("test")) {
       return args.operand(2).matches("(?:show)?")
-          ? Turn.print("Routing tree:\n.\n" + tree(routing.root(), "", true) + "\n")
+          ? Turn.print("Routing tree:\n.\n" + tree(routing.root(), "", /* isLast= */ true) + "\n")
           : error("expected show or test, got '" + args.operand(2) + "'");
     }
     Map<String, String> labels = new TreeMap<>();

@@ -439,7 +439,7 @@ final class Curl {
     try {
       return session
           .files()
-          .write(call, file, content, false)
+          .write(call, file, content, /* isAppend= */ false)
           .andThen(written -> Turn.done(written.exitCode() == 0 ? end : written.withExitCode(23)));
     } catch (FileException e) {
       return Turn.fail(23, "curl: (23) Failed writing " + file + ": " + e.getMessage());

@@ -131,7 +131,7 @@ public final class Braces {
       long value = first + i * (first <= last ? step : -step);
       String item =
           isNumeric ? String.format(Locale.ROOT, format, value) : String.valueOf((char) value);
-      choices.add(List.of(new Literal(item, false)));
+      choices.add(List.of(new Literal(item, /* isQuoted= */ false)));
     }
     return choices;
   }

@@ -24,7 +24,7 @@ final class ConditionParser {
   private Command or() throws SyntaxException {
     Command left = and();
     while (in.take("||")) {
-      left = new Command.AndOr(left, false, and());
+      left = new Command.AndOr(left, /* isAnd= */ false, and());
     }
     return left;
   }
@@ -32,7 +32,7 @@ final class ConditionParser {
   private Command and() throws SyntaxException {
     Command left = term();
     while (in.take("&&")) {
-      left = new Command.AndOr(left, true, term());
+      left = new Command.AndOr(left, /* isAnd= */ true, term());
     }
     return left;
   }

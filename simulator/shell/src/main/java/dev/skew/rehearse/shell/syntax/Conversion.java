@@ -63,7 +63,7 @@ public record Conversion(String flags, int width, int precision, char letter) {
           case 'e' -> FloatText.scientific(value.abs(), places);
           default -> FloatText.significant(value.abs(), Math.max(1, places));
         };
-    return number(sign(value.signum() < 0), digits, true);
+    return number(sign(value.signum() < 0), digits, /* allowsZeros= */ true);
   }
 
   /** Pads a number, which is in upper case if the letter is. */

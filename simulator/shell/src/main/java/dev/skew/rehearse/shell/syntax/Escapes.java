@@ -40,12 +40,12 @@ public final class Escapes {
     while (escape.find()) {
       result.append(text, done, escape.start());
       if (escape.group(1).equals("c")) {
-        return new Echoed(result.toString(), true);
+        return new Echoed(result.toString(), /* isCut= */ true);
       }
       result.appendCodePoint(meaning(escape.group(1)));
       done = escape.end();
     }
-    return new Echoed(result.append(text, done, text.length()).toString(), false);
+    return new Echoed(result.append(text, done, text.length()).toString(), /* isCut= */ false);
   }
 
   private static int meaning(String escape) {

@@ -229,7 +229,7 @@ public final class Parser {
         words.add(WordParser.word(in));
       }
     } else {
-      words.add(new Word(List.of(Word.Parameter.named("@", true)), "\"$@\""));
+      words.add(new Word(List.of(Word.Parameter.named("@", /* isQuoted= */ true)), "\"$@\""));
     }
     return new Command.For(name, List.copyOf(words), loopBody());
   }

@@ -59,7 +59,7 @@ final class SimpleParser {
     String name = in.take(NAME);
     Word index = null;
     if (in.take("[")) {
-      index = WordParser.until(in, c -> c == ']', false);
+      index = WordParser.until(in, c -> c == ']', /* isQuoted= */ false);
       in.expect("]");
     }
     boolean isAppend = in.take("+");

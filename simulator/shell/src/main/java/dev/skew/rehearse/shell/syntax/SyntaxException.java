@@ -15,16 +15,16 @@ public final class SyntaxException extends Exception {
   }
 
   static SyntaxException malformed(String message) {
-    return new SyntaxException("bash", message, false);
+    return new SyntaxException("bash", message, /* isUnfinished= */ false);
   }
 
   static SyntaxException unfinished(String message) {
-    return new SyntaxException("bash", message, true);
+    return new SyntaxException("bash", message, /* isUnfinished= */ true);
   }
 
   /** Text that bash might accept and this shell does not. */
   static SyntaxException refused(String message) {
-    return new SyntaxException("skew", message, false);
+    return new SyntaxException("skew", message, /* isUnfinished= */ false);
   }
 
   /** The message without the name of the program. */

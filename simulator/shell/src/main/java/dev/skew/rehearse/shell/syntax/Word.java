@@ -46,7 +46,7 @@ public record Word(List<Part> parts, String source) {
 
   /** A word that expands to exactly this text. */
   public static Word of(String text) {
-    return new Word(List.of(new Literal(text, true)), Escapes.quote(text));
+    return new Word(List.of(new Literal(text, /* isQuoted= */ true)), Escapes.quote(text));
   }
 
   /** Whether it has no quotes or substitutions. */
@@ -61,7 +61,7 @@ public record Word(List<Part> parts, String source) {
 
   private static Part quoted(Part part) {
     if (part instanceof Literal literal) {
-      return new Literal(literal.text(), true);
+      return new Literal(literal.text(), /* isQuoted= */ true);
     }
     if (part instanceof Parameter old) {
       return new Parameter(

@@ -27,7 +27,7 @@ final class WordParser {
 
   /** The next word of a command, which may be empty. */
   static Word word(Source in) throws SyntaxException {
-    Word word = until(in, Source::isMetacharacter, false);
+    Word word = until(in, Source::isMetacharacter, /* isQuoted= */ false);
     if (in.sees("(") && word.source().matches("(?s).*[?*+@!]")) {
       throw SyntaxException.refused("extended globs such as @(a|b) are not supported");
     }
@@ -47,7 +47,7 @@ final class WordParser {
           }
           return open[0] < 0 || (open[0] == 0 && " \t\n;&".indexOf(c) >= 0);
         },
-        false);
+        /* isQuoted= */ false);
   }
 
   /** All of a here-document or an arithmetic expression: substitutions, but no quotes. */
@@ -56,7 +56,7 @@ final class WordParser {
     while (!in.isAtEnd()) {
       parser.quotedCharacter("$`\\");
     }
-    parser.flush(true);
+    parser.flush(/* isQuoted= */ true);
     return new Word(List.copyOf(parser.parts), in.text);
   }
 
@@ -66,14 +66,14 @@ final class WordParser {
     int start = in.at;
     WordParser parser = new WordParser(in);
     if (!isQuoted && !in.take(TILDE).isEmpty()) {
-      parser.parts.add(Parameter.named("HOME", true));
+      parser.parts.add(Parameter.named("HOME", /* isQuoted= */ true));
     }
     while (!in.isAtEnd() && (in.sees("<(") || !isEnd.test(in.peek()))) {
       if (isQuoted && in.peek() != '"') {
         parser.quotedCharacter("$`\\\"}");
       } else {
         if (isQuoted) {
-          parser.flush(true);
+          parser.flush(/* isQuoted= */ true);
         }
         parser.unquotedCharacter();
       }
@@ -99,16 +99,16 @@ final class WordParser {
     } else if (in.take("\"") || in.take("$\"")) {
       doubleQuoted(start);
     } else if (in.take("<(")) {
-      add(new Word.ProcessSubstitution(Parser.enclosed(in)), false);
-    } else if (!substitution(false)) {
+      add(new Word.ProcessSubstitution(Parser.enclosed(in)), /* isInQuotes= */ false);
+    } else if (!substitution(/* isQuoted= */ false)) {
       plain.append(in.text.charAt(in.at++));
     }
   }
 
   private void doubleQuoted(int start) throws SyntaxException {
-    flush(false);
+    flush(/* isQuoted= */ false);
     if (in.sees("\"")) {
-      parts.add(new Literal("", true));
+      parts.add(new Literal("", /* isQuoted= */ true));
     }
     while (!in.take("\"")) {
       if (in.isAtEnd()) {
@@ -116,7 +116,7 @@ final class WordParser {
       }
       quotedCharacter("$`\\\"");
     }
-    flush(true);
+    flush(/* isQuoted= */ true);
   }
 
   private void quotedCharacter(String escapable) throws SyntaxException {
@@ -124,7 +124,7 @@ final class WordParser {
       if (!in.take("\n")) {
         plain.append(escapable.indexOf(in.peek()) >= 0 ? in.text.charAt(in.at++) : '\\');
       }
-    } else if (!substitution(true)) {
+    } else if (!substitution(/* isQuoted= */ true)) {
       plain.append(in.text.charAt(in.at++));
     }
   }
@@ -133,7 +133,7 @@ final class WordParser {
     int start = in.at;
     if (in.take("`")) {
       String escaped = isQuoted ? "\\\\([$`\\\\\"])" : "\\\\([$`\\\\])";
-      String script = upTo('`', true, start).replaceAll(escaped, "$1");
+      String script = upTo('`', /* hasEscapes= */ true, start).replaceAll(escaped, "$1");
       add(new Word.Substitution(Parser.parseAll(in.inner(script)), isQuoted), isQuoted);
     } else if (in.sees("$((") && in.arithmeticEnd(start + 1) >= 0) {
       in.at++;
@@ -169,16 +169,16 @@ final class WordParser {
     String name = in.take(BRACED_NAME);
     Word index = null;
     if (in.take("[")) {
-      index = until(in, c -> c == ']', false);
+      index = until(in, c -> c == ']', /* isQuoted= */ false);
       in.take("]");
     }
     String operator = in.take(OPERATOR);
     List<Word> arguments = new ArrayList<>();
     if (operator.startsWith("/") || operator.equals(":")) {
       char separator = operator.charAt(0);
-      arguments.add(until(in, c -> c == '}' || c == separator, false));
+      arguments.add(until(in, c -> c == '}' || c == separator, /* isQuoted= */ false));
       if (in.take(String.valueOf(separator))) {
-        arguments.add(until(in, c -> c == '}', false));
+        arguments.add(until(in, c -> c == '}', /* isQuoted= */ false));
       }
     } else if (!operator.isEmpty()) {
       arguments.add(until(in, c -> c == '}', isQuoted && operator.matches(":?[-=+?]")));
@@ -187,7 +187,7 @@ final class WordParser {
       return new Parameter(prefix, name, index, operator, List.copyOf(arguments), isQuoted);
     }
     boolean isValid = !name.isEmpty() && (in.sees("@") || in.sees("*"));
-    upTo('}', false, start);
+    upTo('}', /* hasEscapes= */ false, start);
     String typed = in.text.substring(start, in.at);
     throw isValid
         ? SyntaxException.refused("the expansion " + typed + " is not supported")

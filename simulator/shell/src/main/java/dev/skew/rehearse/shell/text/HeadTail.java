@@ -23,7 +23,7 @@ final class HeadTail {
           "print the first lines",
           "head [-n [-]LINES | -c BYTES] [FILE...]\n",
           options("head"),
-          (io, args) -> print(io, args, true));
+          (io, args) -> print(io, args, /* isHead= */ true));
 
   static final ToolSpec TAIL =
       Invocation.tool(
@@ -53,7 +53,7 @@ final class HeadTail {
     if (args.has("-f") && args.operands().size() > 1) {
       throw ToolException.unsupported("following several files");
     }
-    List<Source> sources = print(io, args, false);
+    List<Source> sources = print(io, args, /* isHead= */ false);
     if (args.has("-f") && !sources.isEmpty() && !sources.get(0).name().equals("-")) {
       io.continueWith(() -> follow(io, sources.get(0), FOLLOW_SECONDS));
     }

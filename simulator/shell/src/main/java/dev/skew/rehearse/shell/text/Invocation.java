@@ -77,7 +77,7 @@ public final class Invocation {
   }
 
   private void stop(int code, String message) {
-    chunks.add(new ShellAnswer.Chunk(true, call.tool() + ": " + message + "\n"));
+    chunks.add(new ShellAnswer.Chunk(/* isError= */ true, call.tool() + ": " + message + "\n"));
     exitCode = code;
   }
 
@@ -128,15 +128,15 @@ public final class Invocation {
   }
 
   public void print(String text) {
-    emit(false, text);
+    emit(/* isError= */ false, text);
   }
 
   public void println(String line) {
-    emit(false, line + "\n");
+    emit(/* isError= */ false, line + "\n");
   }
 
   public void printError(String text) {
-    emit(true, text);
+    emit(/* isError= */ true, text);
   }
 
   /** Reports a failure that does not end the tool. */

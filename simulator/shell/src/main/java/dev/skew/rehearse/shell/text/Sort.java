@@ -84,7 +84,7 @@ final class Sort {
         out.append(lines.get(i)).append('\n');
       }
     }
-    io.write(args.value("-o", "/dev/stdout"), out.toString(), false);
+    io.write(args.value("-o", "/dev/stdout"), out.toString(), /* appends= */ false);
   }
 
   private static Comparator<String> key(
@@ -132,12 +132,12 @@ final class Sort {
       }
       return offset > 0
           ? index(line, separator, skipsBlanks)
-          : fieldEnd(line, index(line, separator, false), separator);
+          : fieldEnd(line, index(line, separator, /* skipsBlanks= */ false), separator);
     }
 
     private static int fieldEnd(String line, int start, String separator) {
       if (separator.isEmpty()) {
-        return skip(line, skip(line, start, true), false);
+        return skip(line, skip(line, start, /* blanks= */ true), /* blanks= */ false);
       }
       int end = line.indexOf(separator, start);
       return end < 0 ? line.length() : end;

@@ -80,7 +80,7 @@ final class DataDirectories {
   void stop(List<NodeId> nodes) {
     for (NodeId node : nodes) {
       Objects.requireNonNull(cluster.handle(node)).unit().requestStop();
-      cluster.tell(node, new NodeActor.Crash(false, false));
+      cluster.tell(node, new NodeActor.Crash(/* powerLost= */ false, /* torn= */ false));
     }
   }
 

@@ -149,7 +149,7 @@ final class DisasterRecovery {
           directories.connect(nodes, members);
           long revision = EtcdImage.of(current.data().snapshot()).store().revision();
           answer.onAnswer(
-              true,
+              /* done= */ true,
               EtcdReason.SNAPSHOT_RESTORED.with(
                   PartitionRepair.names(nodes), command.file(), revision));
         });
@@ -254,7 +254,7 @@ final class DisasterRecovery {
   private void force(NodeId node, Answer answer) {
     EtcdSoftware software = directories.software(node);
     if (!software.hasData()) {
-      answer.onAnswer(false, EtcdReason.NO_DATA.with(node));
+      answer.onAnswer(/* done= */ false, EtcdReason.NO_DATA.with(node));
       return;
     }
     RaftWal.Backup data = forcedData(node);
@@ -263,7 +263,7 @@ final class DisasterRecovery {
     adopt(data);
     directories.startWith(data, List.of(node));
     answer.onAnswer(
-        true,
+        /* done= */ true,
         EtcdReason.NEW_CLUSTER.with(
             node,
             node,

@@ -174,7 +174,7 @@ final class KeyCommands {
         .workloadKeys()
         .prefixIn(range)
         .ifPresentOrElse(
-            prefix -> active.answer(false, EtcdReason.WORKLOAD_KEY.with(prefix)),
+            prefix -> active.answer(/* done= */ false, EtcdReason.WORKLOAD_KEY.with(prefix)),
             () -> {
               if (range.end().isEmpty()) {
                 console(active).onKeyWritten(EtcdSystem.ROLE, range.from());
@@ -188,7 +188,7 @@ final class KeyCommands {
   private static void mirror(ActiveFault<Mirror> active, EtcdServer via) {
     EtcdServer source = etcd(active).group().server(active.nodes().get(0));
     if (source == null) {
-      active.answer(false, EtcdReason.MEMBER_DOWN.with(active.nodes().get(0)));
+      active.answer(/* done= */ false, EtcdReason.MEMBER_DOWN.with(active.nodes().get(0)));
       return;
     }
     List<Operation.Put> puts = new ArrayList<>();

@@ -99,7 +99,7 @@ final class MemberCommands {
 
   private static void add(ActiveFault<AddMember> active, EtcdServer via) {
     if (via.state().configuration().contains(active.nodes().get(0))) {
-      active.answer(false, Reason.verbatim("etcdserver: Peer URLs already exists"));
+      active.answer(/* done= */ false, Reason.verbatim("etcdserver: Peer URLs already exists"));
     } else {
       change(
           active,

@@ -131,7 +131,7 @@ final class PartitionRepair {
     directories.stop(others);
     NodeId leader = nodes.stream().filter(group::isLeader).findFirst().orElseThrow();
     answer.onAnswer(
-        true,
+        /* done= */ true,
         EtcdReason.PARTITION_PROMOTED.with(
             leader,
             nodes.size(),
@@ -151,7 +151,7 @@ final class PartitionRepair {
     directories.startWith(fresh, nodes);
     long discarded = found.lastIndex() - fresh.lastIndex();
     answer.onAnswer(
-        true,
+        /* done= */ true,
         EtcdReason.NEW_CLUSTER.with(
             names(nodes),
             source,
@@ -162,7 +162,7 @@ final class PartitionRepair {
   private void rejoin(List<NodeId> nodes, Answer answer) {
     List<NodeId> leaders = leadersWithout(nodes);
     if (leaders.size() != 1) {
-      answer.onAnswer(false, NO_LEADER);
+      answer.onAnswer(/* done= */ false, NO_LEADER);
       return;
     }
     NodeId leader = leaders.get(0);
@@ -183,7 +183,7 @@ final class PartitionRepair {
    */
   private void add(NodeId leader, ArrayDeque<NodeId> newMembers, Answer answer) {
     if (newMembers.isEmpty()) {
-      answer.onAnswer(true, Reason.NONE);
+      answer.onAnswer(/* done= */ true, Reason.NONE);
       return;
     }
     NodeId node = newMembers.removeFirst();
@@ -197,7 +197,7 @@ final class PartitionRepair {
             startWithDataOf(leader, List.of(node));
             directories.after(ADD_INTERVAL_NANOS, () -> add(leader, newMembers, answer));
           } else {
-            answer.onAnswer(false, error);
+            answer.onAnswer(/* done= */ false, error);
           }
         });
   }

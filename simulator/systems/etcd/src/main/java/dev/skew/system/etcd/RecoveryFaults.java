@@ -263,7 +263,7 @@ final class RecoveryFaults {
     List<NodeId> nodes = EtcdCommands.members(active);
     if (active.fault().isOffline()) {
       etcd(active).recovery().restoreOffline(active.fault(), nodes, newMembers(active));
-      active.answer(true, EtcdReason.DATA_WRITTEN.with(PartitionRepair.names(nodes)));
+      active.answer(/* done= */ true, EtcdReason.DATA_WRITTEN.with(PartitionRepair.names(nodes)));
       return;
     }
     EtcdCommands.releaseFromCrashes(active, nodes);
@@ -281,7 +281,7 @@ final class RecoveryFaults {
   private static void force(ActiveFault<ForceNewCluster> active) {
     if (active.fault().isOffline()) {
       etcd(active).recovery().forceOffline(active.nodes().get(0));
-      active.answer(true, EtcdReason.DATA_WRITTEN.with(active.nodes().get(0)));
+      active.answer(/* done= */ true, EtcdReason.DATA_WRITTEN.with(active.nodes().get(0)));
       return;
     }
     EtcdCommands.releaseFromCrashes(active, active.nodes());

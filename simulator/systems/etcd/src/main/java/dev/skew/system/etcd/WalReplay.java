@@ -106,7 +106,7 @@ final class WalReplay {
       }
     }
     answer.onAnswer(
-        true,
+        /* done= */ true,
         EtcdReason.WAL_REPLAYED.with(
             conflicting.size(), node, leader, proposed, skipped, unsupported));
   }

@@ -93,7 +93,7 @@ final class ElectionRule {
     } else {
       RoleRule.becomeCandidate(draft);
     }
-    draft.votes = draft.votes.with(draft.self, true);
+    draft.votes = draft.votes.with(draft.self, /* grants= */ true);
     if (draft.votes.verdict(draft.configuration) == Votes.Verdict.WON) {
       win(draft);
     } else {

@@ -61,7 +61,7 @@ final class HeartbeatRule {
     }
     draft.setPeer(peer, progress);
     if (progress.match() < draft.log.lastIndex()) {
-      ReplicationRule.send(draft, peer, true);
+      ReplicationRule.send(draft, peer, /* evenIfEmpty= */ true);
     }
     ReadIndexRule.onConfirmed(draft, from, response.readContext());
   }

@@ -81,7 +81,7 @@ final class MembershipRule {
     } else {
       for (int i = 0; i < draft.peers.length; i++) {
         if (!draft.peers[i].member().equals(draft.self)) {
-          ReplicationRule.send(draft, i, false);
+          ReplicationRule.send(draft, i, /* evenIfEmpty= */ false);
         }
       }
     }

@@ -125,7 +125,7 @@ public record Progress(
         newNext,
         snapshot,
         recentActive,
-        false,
+        /* probeSent= */ false,
         Inflights.EMPTY,
         leaseTick);
   }
@@ -147,7 +147,7 @@ public record Progress(
         newNext,
         pendingSnapshot,
         recentActive,
-        false,
+        /* probeSent= */ false,
         inflights.acknowledged(index),
         leaseTick);
   }

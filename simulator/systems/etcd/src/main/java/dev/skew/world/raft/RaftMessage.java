@@ -196,7 +196,7 @@ public sealed interface RaftMessage extends WireMessage {
       implements RaftMessage {
 
     static AppendResponse accepted(long term, long index) {
-      return new AppendResponse(term, index, false, 0, 0);
+      return new AppendResponse(term, index, /* rejected= */ false, 0, 0);
     }
 
     @Override

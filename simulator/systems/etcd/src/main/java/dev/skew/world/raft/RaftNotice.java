@@ -36,7 +36,7 @@ public sealed interface RaftNotice extends RaftEffect {
 
     /** A term that the member starts itself. */
     public TermChanged(long from, long to) {
-      this(from, to, false);
+      this(from, to, /* isReceived= */ false);
     }
 
     @Override
@@ -92,7 +92,7 @@ public sealed interface RaftNotice extends RaftEffect {
 
     /** A binding vote. */
     public VoteDecided(NodeId candidate, long term, boolean granted) {
-      this(candidate, term, granted, false);
+      this(candidate, term, granted, /* preVote= */ false);
     }
 
     @Override
@@ -112,7 +112,7 @@ public sealed interface RaftNotice extends RaftEffect {
 
     /** A request for a binding vote. */
     public VoteIgnored(NodeId candidate, long term, int remainingTicks) {
-      this(candidate, term, remainingTicks, false);
+      this(candidate, term, remainingTicks, /* preVote= */ false);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class ReplicationRule {
   static void broadcast(Draft draft) {
     for (int i = 0; i < draft.peers.length; i++) {
       if (!draft.peers[i].member().equals(draft.self)) {
-        send(draft, i, true);
+        send(draft, i, /* evenIfEmpty= */ true);
       }
     }
   }
@@ -93,7 +93,7 @@ final class ReplicationRule {
     Progress progress = draft.peers[peer];
     if (!progress.isStaleRejection(response.index())) {
       draft.setPeer(peer, progress.rejected(response.index(), hint));
-      send(draft, peer, true);
+      send(draft, peer, /* evenIfEmpty= */ true);
     }
   }
 
@@ -111,9 +111,9 @@ final class ReplicationRule {
       ReadIndexRule.releasePostponed(draft);
       broadcast(draft);
     } else if (wasPaused) {
-      send(draft, peer, true); // it may lack the newest commit index
+      send(draft, peer, /* evenIfEmpty= */ true); // it may lack the newest commit index
     }
-    while (send(draft, peer, false)) {
+    while (send(draft, peer, /* evenIfEmpty= */ false)) {
       // as many messages as the window now allows
     }
     TransferRule.onCaughtUp(draft, peer);

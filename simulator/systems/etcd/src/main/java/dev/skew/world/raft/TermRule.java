@@ -53,7 +53,7 @@ final class TermRule {
       draft.send(from, AppendResponse.accepted(draft.term, 0));
     } else if (message instanceof PreVoteRequest) {
       draft.emit(new RaftNotice.VoteDecided(from, message.term(), false, /* preVote= */ true));
-      draft.send(from, new PreVoteResponse(draft.term, false));
+      draft.send(from, new PreVoteResponse(draft.term, /* granted= */ false));
     }
     return false;
   }

@@ -27,13 +27,13 @@ final class TransferRule {
     if (target.equals(draft.self)) {
       return;
     }
-    draft.emit(new RaftNotice.TransferChanged(target, true));
+    draft.emit(new RaftNotice.TransferChanged(target, /* started= */ true));
     draft.electionElapsed = 0; // the transfer gets one election timeout
     draft.transferTarget = target;
     if (draft.peers[peer].match() == draft.log.lastIndex()) {
       draft.send(target, new TimeoutNow(draft.term));
     } else {
-      ReplicationRule.send(draft, peer, true);
+      ReplicationRule.send(draft, peer, /* evenIfEmpty= */ true);
     }
   }
 
@@ -50,7 +50,7 @@ final class TransferRule {
     NodeId target = draft.transferTarget;
     if (target != null) {
       draft.transferTarget = null;
-      draft.emit(new RaftNotice.TransferChanged(target, false));
+      draft.emit(new RaftNotice.TransferChanged(target, /* started= */ false));
     }
   }
 }

@@ -60,7 +60,7 @@ final class HostRepairs {
                       "delete files; an open file keeps its space",
                       args -> new Remove(args.get(PATH)))
                   .phrase("delete {path}"),
-              (remove, host) -> clearing(host, remove.path(), true),
+              (remove, host) -> clearing(host, remove.path(), /* isDeleted= */ true),
               Remove::path,
               HostReason.NO_SUCH_FILE),
           repair(
@@ -69,7 +69,7 @@ final class HostRepairs {
                   .with(PATH, Truncate::path)
                   .make("empty a log file", args -> new Truncate(args.get(PATH)))
                   .phrase("empty {path}"),
-              (truncate, host) -> clearing(host, truncate.path(), false),
+              (truncate, host) -> clearing(host, truncate.path(), /* isDeleted= */ false),
               Truncate::path,
               HostReason.NO_SUCH_FILE),
           FaultType.on(MACHINE, "host", "free-disk", FreeDisk.class)

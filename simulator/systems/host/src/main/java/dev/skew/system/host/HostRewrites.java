@@ -42,7 +42,7 @@ final class HostRewrites {
         || !(call.arguments().get(0) instanceof MatrixSelector range)) {
       return Optional.empty();
     }
-    Expr.Grouping withoutMode = new Expr.Grouping(List.of(MODE), true);
+    Expr.Grouping withoutMode = new Expr.Grouping(List.of(MODE), /* isWithout= */ true);
     return withIowait(range.vector(), LabelMatcher.Kind.EQUAL, LabelMatcher.Kind.MATCH)
         .map(bothModes -> ExprEdits.replaceSelectors(call, idleOnly -> bothModes))
         .map(rates -> new Aggregate(AggregateOperator.SUM, rates, null, withoutMode, node.span()));

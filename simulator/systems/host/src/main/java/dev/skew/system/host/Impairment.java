@@ -75,7 +75,7 @@ final class Impairment {
     fixed.put(
         node,
         direction == Direction.INBOUND
-            ? new Links(peers, List.of(node), false)
+            ? new Links(peers, List.of(node), /* bothWays= */ false)
             : new Links(List.of(node), peers, direction == Direction.BOTH));
     if (hasHost && effect.cause() == Cause.QDISC) {
       Runnable onDelete =
@@ -174,8 +174,8 @@ final class Impairment {
             if (!peers.isEmpty()) {
               links.add(
                   chain == Chain.INPUT
-                      ? new Links(peers, List.of(node), false)
-                      : new Links(List.of(node), peers, false));
+                      ? new Links(peers, List.of(node), /* bothWays= */ false)
+                      : new Links(List.of(node), peers, /* bothWays= */ false));
             }
           }
         });

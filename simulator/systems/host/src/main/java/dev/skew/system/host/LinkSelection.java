@@ -24,9 +24,9 @@ final class LinkSelection {
       throw new SelectionRefusedException(Refusal.NO_PEERS.with());
     }
     return switch (fault.reach().direction()) {
-      case BOTH -> new Links(selected, peers, true);
-      case OUTBOUND -> new Links(selected, peers, false);
-      case INBOUND -> new Links(peers, selected, false);
+      case BOTH -> new Links(selected, peers, /* bothWays= */ true);
+      case OUTBOUND -> new Links(selected, peers, /* bothWays= */ false);
+      case INBOUND -> new Links(peers, selected, /* bothWays= */ false);
     };
   }
 

@@ -59,7 +59,7 @@ final class NicFaults {
             active.fault().probability(),
             0,
             1,
-            new Reach(Direction.BOTH, NodeSelector.REST, false));
+            new Reach(Direction.BOTH, NodeSelector.REST, /* clients= */ false));
     active.onEnd(targets.impair(loss, new FaultTargets.Links(active.nodes(), all, true))::mend);
     updateCounting(active);
     active

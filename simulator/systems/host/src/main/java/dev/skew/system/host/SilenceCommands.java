@@ -78,7 +78,7 @@ final class SilenceCommands {
                           args.get(ANNOTATIONS)))
               .phrase("silence {matchers} for {for}")
               .validate((action, scope) -> needsModel(scope))
-              .apply(active -> active.answer(true, Reason.verbatim(perform(active))))
+              .apply(active -> active.answer(/* done= */ true, Reason.verbatim(perform(active))))
               .answered(),
           FaultType.of("silence", "expire", Expire.class)
               .withoutNodes()

@@ -110,7 +110,7 @@ final class TimeFaults {
               .atOnce()
               .make("restart a running time daemon", args -> new TimeAct.Restart())
               .requiring((action, nodes, choices) -> lacksDaemon(choices.scope(), nodes, false))
-              .refuse(active -> refuseDaemon(active, false))
+              .refuse(active -> refuseDaemon(active, /* needsChrony= */ false))
               .apply(active -> forEachDaemon(active, TimeDaemon::restart)),
           FaultType.on(CLOCK, "time", "makestep", TimeAct.MakeStep.class)
               .atOnce()
@@ -118,7 +118,7 @@ final class TimeFaults {
                   "make chronyd step by the offset that it is slewing",
                   args -> new TimeAct.MakeStep())
               .requiring((action, nodes, choices) -> lacksDaemon(choices.scope(), nodes, true))
-              .refuse(active -> refuseDaemon(active, true))
+              .refuse(active -> refuseDaemon(active, /* needsChrony= */ true))
               .apply(active -> forEachDaemon(active, TimeDaemon::makeStep)));
 
   private TimeFaults() {}

@@ -169,7 +169,7 @@ final class TimeSourceFaults {
     return scope.members().stream()
         .filter(member -> !member.isClient())
         .map(Member::id)
-        .filter(node -> clocks.isEmpty() || uses(clocks.get(), node, name, true))
+        .filter(node -> clocks.isEmpty() || uses(clocks.get(), node, name, /* byDaemon= */ true))
         .toList();
   }
 
@@ -215,7 +215,7 @@ final class TimeSourceFaults {
         active.nodes().stream()
             .anyMatch(
                 node ->
-                    uses(clocks, node, action.name(), true)
+                    uses(clocks, node, action.name(), /* byDaemon= */ true)
                         || uses(clocks, node, action.name(), action.isTemporary()));
     return isUsed
         ? Optional.empty()

@@ -55,7 +55,7 @@ interface MysqlTuning extends TuningSupport, ReactionTimes {
       at = script.add(at + 30, 15, chaos(new Promote(false)).on(step.group().get(1).id()));
     }
     // A reboot would lose unsynced writes.
-    return script.restart(at, step.down(), step.node(), false);
+    return script.restart(at, step.down(), step.node(), /* reboots= */ false);
   }
 
   @Override

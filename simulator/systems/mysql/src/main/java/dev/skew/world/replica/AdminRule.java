@@ -42,7 +42,7 @@ record AdminRule(
     } else if (order instanceof ServerOrder.BeginTransaction begin) {
       locks.begin(begin.rowRatio());
     } else if (order instanceof ServerOrder.EndTransaction) {
-      locks.end(false);
+      locks.end(/* isRolledBack= */ false);
     } else {
       onReplicationOrder(order);
     }
@@ -60,7 +60,7 @@ record AdminRule(
     } else if (order instanceof ServerOrder.AllowDonors allow) {
       context.donors = allow.donors();
     } else if (order instanceof ServerOrder.CloneFrom clone) {
-      sources.reset(false);
+      sources.reset(/* isAll= */ false);
       cloning.onStatement(clone);
     } else {
       throw new AssertionError("unknown order " + order);
@@ -88,11 +88,11 @@ record AdminRule(
         new ReplicaEvent.ConnectionKilled(
             context.self, connection.id, connection.account, connection.host));
     if (connection.account == Account.BATCH) {
-      locks.end(true);
+      locks.end(/* isRolledBack= */ true);
     } else if (connection.account == Account.REPL) {
       dumps.kill(connection);
     } else if (connection.isIdle()) {
-      context.connections.close(connection, true);
+      context.connections.close(connection, /* isAborted= */ true);
     } else {
       connection.isAbandoned = true;
       statements.interrupt(connection);

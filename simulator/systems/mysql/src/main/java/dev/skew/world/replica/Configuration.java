@@ -79,7 +79,7 @@ final class Configuration {
 
   /** The read-only state at a start with this option file. */
   ReadOnly readOnlyAtStart(Map<ServerVariable, Long> options) {
-    ReadOnly result = new ReadOnly(false, false);
+    ReadOnly result = new ReadOnly(false, /* isSuper= */ false);
     result = result.with(READ_ONLY, options.getOrDefault(READ_ONLY, 0L) == 1);
     result = result.with(SUPER_READ_ONLY, options.getOrDefault(SUPER_READ_ONLY, 0L) == 1);
     for (Map.Entry<ServerVariable, Long> each : persisted.entrySet()) {

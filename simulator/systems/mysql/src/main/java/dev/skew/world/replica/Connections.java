@@ -246,7 +246,7 @@ final class Connections {
     sized.put(host, new SizedPool(pool.size, pool.limit, pool.reuses, nowNanos + SWEEP_NANOS));
     long count = ofHost(host).filter(each -> !each.isAbandoned).count();
     for (; count > pool.size && !pool(host).isEmpty(); count--) {
-      close(pool(host).getFirst(), false);
+      close(pool(host).getFirst(), /* isAborted= */ false);
     }
     for (; count < pool.size; count++) {
       Connection added = connect(Account.APP, host);
@@ -266,7 +266,7 @@ final class Connections {
       each.isAbandoned = true;
       each.arrived = each.weight.count();
       if (each.statement == null) {
-        close(each, true);
+        close(each, /* isAborted= */ true);
       }
     }
   }

@@ -51,7 +51,7 @@ final class DumpRule {
   }
 
   void onRequest(NodeId replica, DumpRequest request) {
-    close(replica, true);
+    close(replica, /* isAborted= */ true);
     Optional<SqlError> refusal =
         authenticate(replica, request.channel()).or(() -> checkRequest(replica, request));
     if (refusal.isPresent()) {
@@ -105,12 +105,12 @@ final class DumpRule {
   void onClosed(NodeId replica, long session) {
     Dump dump = dumps.get(replica);
     if (dump != null && dump.session == session) {
-      close(replica, false);
+      close(replica, /* isAborted= */ false);
     }
   }
 
   void onDisconnected(NodeId replica) {
-    close(replica, true);
+    close(replica, /* isAborted= */ true);
   }
 
   /** Ends a dump thread. Its replica reconnects. */
@@ -123,7 +123,7 @@ final class DumpRule {
   }
 
   private void end(NodeId replica) {
-    Dump dump = close(replica, true);
+    Dump dump = close(replica, /* isAborted= */ true);
     if (dump != null) {
       context.send(replica, new ReplicaMessage.DumpEnded(dump.session));
     }

@@ -176,7 +176,7 @@ public final class GtidSet {
 
   /** The set as MySQL writes it: {@code mysql-0:1-100:102,mysql-1:1}. */
   public String text() {
-    return text(false);
+    return text(/* isFirstARange= */ false);
   }
 
   /**
@@ -184,7 +184,7 @@ public final class GtidSet {
    */
   @Override
   public String toString() {
-    return text(true);
+    return text(/* isFirstARange= */ true);
   }
 
   private String text(boolean isFirstARange) {

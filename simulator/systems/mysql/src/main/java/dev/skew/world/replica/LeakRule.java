@@ -23,7 +23,7 @@ final class LeakRule {
       context
           .connections
           .of(Account.REPORTS)
-          .forEach(each -> context.connections.close(each, true));
+          .forEach(each -> context.connections.close(each, /* isAborted= */ true));
     }
   }
 

@@ -44,12 +44,12 @@ final class LockRule {
   /** An open transaction that has only read is continued, and any other ends first. */
   void begin(double ratio) {
     if (hasLockedRows()) {
-      end(false);
+      end(/* isRolledBack= */ false);
     }
     Connection connection =
         holder == null ? connections.connect(Account.BATCH, Account.BATCH.externalHost()) : holder;
     if (connection == null) {
-      context.record(new ReplicaEvent.TransactionEnded(context.self, false));
+      context.record(new ReplicaEvent.TransactionEnded(context.self, /* isRolledBack= */ false));
       return;
     }
     holder = connection;
@@ -83,7 +83,7 @@ final class LockRule {
 
   void onWaitTimeout(long thread) {
     if (holder != null && holder.id == thread) {
-      end(true);
+      end(/* isRolledBack= */ true);
     }
   }
 

@@ -296,7 +296,7 @@ public final class MysqlNode {
     applier.stop();
     applier.discardRelay();
     demotion.setReadOnly(true);
-    semiSync.onRoleChanged(false);
+    semiSync.onRoleChanged(/* isPrimary= */ false);
     context.record(new ReplicaEvent.Followed(context.self, source, state.source().orElse(null)));
     state.provision(source);
     state.member = true;

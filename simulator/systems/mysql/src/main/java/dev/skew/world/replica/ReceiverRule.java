@@ -157,7 +157,7 @@ final class ReceiverRule {
       return;
     }
     if (events.number() != ++messages) {
-      onSourceLost(false);
+      onSourceLost(/* isSilent= */ false);
       return;
     }
     lastHeardNanos = context.localNanos();
@@ -212,7 +212,7 @@ final class ReceiverRule {
 
   void onEnded(long number) {
     if (io == IoState.YES && number == session) {
-      onSourceLost(false);
+      onSourceLost(/* isSilent= */ false);
     }
   }
 
@@ -239,7 +239,7 @@ final class ReceiverRule {
     long timeout = context.settings.connection().netTimeoutNanos();
     long silentNanos = context.localNanos() - lastHeardNanos;
     if (silentNanos >= timeout) {
-      onSourceLost(true);
+      onSourceLost(/* isSilent= */ true);
     } else {
       context.setTimer(ReplicaTimer.Kind.SILENCE, session, timeout - silentNanos);
     }

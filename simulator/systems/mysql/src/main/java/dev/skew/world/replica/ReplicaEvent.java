@@ -96,7 +96,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
   record SourceLost(NodeId node, NodeId source, boolean isSilent) implements ReplicaEvent {
 
     public SourceLost(NodeId node, NodeId source) {
-      this(node, source, false);
+      this(node, source, /* isSilent= */ false);
     }
 
     @Override
@@ -272,7 +272,7 @@ public sealed interface ReplicaEvent extends TraceEvent {
   record TransactionBegan(NodeId node, long thread, boolean locksRows) implements ReplicaEvent {
 
     public TransactionBegan(NodeId node, long thread) {
-      this(node, thread, true);
+      this(node, thread, /* locksRows= */ true);
     }
 
     @Override

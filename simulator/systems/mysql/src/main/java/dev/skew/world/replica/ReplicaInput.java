@@ -27,7 +27,7 @@ public sealed interface ReplicaInput {
   record PoolSized(NodeId client, int size, int limit, boolean reuses) implements ReplicaInput {
 
     public PoolSized(NodeId client, int size, int limit) {
-      this(client, size, limit, true);
+      this(client, size, limit, /* reuses= */ true);
     }
 
     public PoolSized(NodeId client, int size) {

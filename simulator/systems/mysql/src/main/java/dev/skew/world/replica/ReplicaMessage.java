@@ -58,7 +58,7 @@ public sealed interface ReplicaMessage extends WireMessage {
           had,
           new SourceChannel(Account.REPL.label(), true, true, true, false, 0),
           null,
-          false);
+          /* isSemiSync= */ false);
     }
 
     @Override
@@ -106,7 +106,7 @@ public sealed interface ReplicaMessage extends WireMessage {
       implements ReplicaMessage {
 
     public DumpStarted(long session, long wallNanos, LogPosition position) {
-      this(session, wallNanos, position, false);
+      this(session, wallNanos, position, /* isSemiSync= */ false);
     }
 
     public DumpStarted(long session, long wallNanos) {

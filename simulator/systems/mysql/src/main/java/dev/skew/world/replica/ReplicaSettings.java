@@ -92,7 +92,7 @@ public record ReplicaSettings(
           legacyProtocol,
           semiSync,
           semiSyncTimeoutNanos,
-          false);
+          /* negotiatesSemiSync= */ false);
     }
 
     /** An asynchronous server with managed configuration and the legacy protocol. */
@@ -108,9 +108,9 @@ public record ReplicaSettings(
           waitTimeoutNanos,
           lockWaitTimeoutNanos,
           longQueryNanos,
-          true,
-          true,
-          false,
+          /* managedConfiguration= */ true,
+          /* legacyProtocol= */ true,
+          /* semiSync= */ false,
           10 * SimTime.SECOND);
     }
 

@@ -76,7 +76,7 @@ final class SessionRule {
     if (statement instanceof CommitEmpty empty) {
       commitEmpty(session, empty.gtid());
     } else if (state.isSuperReadOnly() && !(statement instanceof Write any && any.isForced())) {
-      fail(session, SqlError.readOnly(true));
+      fail(session, SqlError.readOnly(/* isSuper= */ true));
     } else if (statement instanceof DeleteHeartbeat delete) {
       deleteHeartbeats(session, delete);
     } else if (metadata.blocks(statement instanceof AlterTable)) {

@@ -27,10 +27,10 @@ public record SourceChannel(
   static SourceChannel complete(ReplicaSettings settings) {
     return new SourceChannel(
         Account.REPL.label(),
-        true,
+        /* hasPassword= */ true,
         settings.autoPosition(),
-        true,
-        false,
+        /* getsPublicKey= */ true,
+        /* usesTls= */ false,
         settings.connection().retryNanos());
   }
 }

@@ -86,11 +86,11 @@ final class StatementRule {
     context.counters.add(
         ServerCounter.BYTES_RECEIVED, (long) request.weight().count() * request.sizeBytes());
     boolean isRefused = state.readOnly && !(request.operation() instanceof Operation.Get);
-    if (metadata.blocks(false) && !isRefused) {
+    if (metadata.blocks(/* isExclusive= */ false) && !isRefused) {
       connection.state = State.METADATA_LOCK;
       metadata.await(
           connection.id,
-          false,
+          /* isExclusive= */ false,
           context.variable(ServerVariable.LOCK_WAIT_TIMEOUT),
           () -> execute(connection, client, request),
           error -> context.reject(client, request.id(), error));

@@ -83,7 +83,7 @@ final class TakeoverRule {
     } else if (state.source().filter(from::equals).isPresent()) {
       context.send(from, new ReplicaMessage.Reinstate(demoted.session()));
     } else if (state.source().isEmpty() && !state.readOnly) {
-      context.send(from, new ReplicaMessage.FollowMe(demoted.session(), false));
+      context.send(from, new ReplicaMessage.FollowMe(demoted.session(), /* isForced= */ false));
     }
   }
 
@@ -96,8 +96,8 @@ final class TakeoverRule {
       case SYNCHRONIZING -> enter(Phase.PRE_SYNCHRONIZING);
       case PRE_SYNCHRONIZING -> enter(Phase.LOCKED);
       case LOCKED -> enter(Phase.CONFIRMING);
-      case CONFIRMING -> takeOver(false);
-      case DRAINING -> takeOver(true);
+      case CONFIRMING -> takeOver(/* isForced= */ false);
+      case DRAINING -> takeOver(/* isForced= */ true);
       case NONE -> {}
     }
   }
@@ -168,7 +168,7 @@ final class TakeoverRule {
     state.delayNanos = 0;
     state.readOnly = false;
     state.configuration.persistReadOnly(false);
-    semiSync.onRoleChanged(true);
+    semiSync.onRoleChanged(/* isPrimary= */ true);
     context.record(new ReplicaEvent.Promoted(context.self, isForced, state.executed));
     for (NodeId member : context.members) {
       if (!member.equals(context.self)) {

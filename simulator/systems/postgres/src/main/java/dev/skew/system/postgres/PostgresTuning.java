@@ -58,7 +58,7 @@ interface PostgresTuning extends TuningSupport, TargetSchema, ReactionTimes {
       // The restarted standbys must have caught up, and published their positions.
       at = switchOver(script, at + 30);
     }
-    return script.restart(at, step.down(), step.node(), false);
+    return script.restart(at, step.down(), step.node(), /* reboots= */ false);
   }
 
   @Override

@@ -200,7 +200,7 @@ record Blueprint(
                         ? callees(service).stream().filter(this::isPooled)
                         : Stream.of(name))
             .distinct()
-            .map(callee -> Step.of(callee, 1, false))
+            .map(callee -> Step.of(callee, 1, /* optional= */ false))
             .toList();
     return new Server(
         service.runtime().name(),
@@ -325,7 +325,7 @@ record Blueprint(
     List<Edge> own = edgesFrom(service.name());
     return own.stream()
         .filter(edge -> own.stream().noneMatch(other -> other.cachedIn().equals(edge.call().to())))
-        .map(edge -> onEdge(service, Step.of(edge.call().to(), 1, false)))
+        .map(edge -> onEdge(service, Step.of(edge.call().to(), 1, /* optional= */ false)))
         .toList();
   }
 

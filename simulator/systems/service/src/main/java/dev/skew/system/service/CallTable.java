@@ -248,7 +248,7 @@ final class CallTable {
                   new Edge(
                       call(values, "", ""),
                       Optional.empty(),
-                      false,
+                      /* parallel= */ false,
                       "",
                       values.isGiven(TIMEOUT),
                       values.isGiven(RETRY_OF),

@@ -105,7 +105,7 @@ record Flaws(
   static Flaws rejectedBy(String dependency) {
     return new Flaws(
         1,
-        false,
+        /* isWaiting= */ false,
         0,
         0,
         0,

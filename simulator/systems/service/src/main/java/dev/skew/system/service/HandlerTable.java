@@ -49,7 +49,7 @@ final class HandlerTable {
   private static final ObjectShape<Step> STEP_MAP =
       ObjectShape.of(
               "step",
-              Step.of("", 1, false),
+              Step.of("", 1, /* optional= */ false),
               "A call of an endpoint or a job. It uses the settings of its edge.")
           .with(Field.required("to", PEER, Step::to, "A service, or the role of a data store."))
           .field(
@@ -88,7 +88,7 @@ final class HandlerTable {
               new EitherShape<>(
                   PEER,
                   STEP_MAP,
-                  to -> Step.of(to, 1, false),
+                  to -> Step.of(to, 1, /* optional= */ false),
                   step -> step,
                   step -> Optional.empty())),
           0,

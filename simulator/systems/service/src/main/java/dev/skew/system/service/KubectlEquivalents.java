@@ -39,7 +39,7 @@ final class KubectlEquivalents {
           ? chaos(RolloutFaults.Configure.class)
               .with("service", service)
               .with("set", name + "=" + value.get())
-          : chaos(new RolloutFaults.Rollback(service, 0, false, name));
+          : chaos(new RolloutFaults.Rollback(service, 0, /* releases= */ false, name));
     }
   }
 
@@ -76,7 +76,7 @@ final class KubectlEquivalents {
                       .with("service", service)
                       .with("version", tag(command.arguments())));
           case "rollout undo" ->
-              Optional.of(chaos(new RolloutFaults.Rollback(service, 1, false, "")));
+              Optional.of(chaos(new RolloutFaults.Rollback(service, 1, /* releases= */ false, "")));
           default -> Optional.empty();
         };
     return line.map(ChaosLine::toString);

@@ -21,9 +21,9 @@ import java.util.regex.Pattern;
  * @param isFromProxy whether an ingress generated the response itself
  */
 record ManualResult(End end, int status, boolean isFromProxy) {
-  static final ManualResult REFUSED = new ManualResult(End.REFUSED, 0, false);
-  static final ManualResult CLOSED = new ManualResult(End.CLOSED, 0, false);
-  static final ManualResult TIMEOUT = new ManualResult(End.TIMEOUT, 0, false);
+  static final ManualResult REFUSED = new ManualResult(End.REFUSED, 0, /* isFromProxy= */ false);
+  static final ManualResult CLOSED = new ManualResult(End.CLOSED, 0, /* isFromProxy= */ false);
+  static final ManualResult TIMEOUT = new ManualResult(End.TIMEOUT, 0, /* isFromProxy= */ false);
 
   private static final Pattern ANSWER =
       Pattern.compile(

@@ -93,7 +93,7 @@ final class RoutineReleases {
         null,
         FaultScript.of(FaultCommand.of(change, NodeSelector.ALL)),
         "",
-        true,
+        /* benign= */ true,
         TimelineEntry.DEFAULT_PER_WEEK);
   }
 

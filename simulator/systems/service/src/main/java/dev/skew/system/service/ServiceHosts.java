@@ -57,7 +57,7 @@ record ServiceHosts(
                 List.of(site.address()),
                 name.equals(site.address()) ? Optional.empty() : site.lookupFailure(),
                 port -> port == 80 || port == 443 ? instances : List.of(),
-                true,
+                /* isPublic= */ true,
                 Optional.empty()));
       }
     }

@@ -60,12 +60,12 @@ final class ServiceRollouts {
 
   void add(ActiveFault<? extends Change> change) {
     active.add(change);
-    record(change.fault().service(), false, change);
+    record(change.fault().service(), /* isWithdrawal= */ false, change);
   }
 
   void remove(ActiveFault<? extends Change> change) {
     active.remove(change);
-    record(change.fault().service(), true, change);
+    record(change.fault().service(), /* isWithdrawal= */ true, change);
   }
 
   /** Changes that are withdrawn together make one revision. */
@@ -176,7 +176,7 @@ final class ServiceRollouts {
 
   /** The command that returns to a template, if withdrawing changes leads there. */
   Optional<String> undoCommand(String service, PodTemplate template) {
-    return rollbackCommand(new Rollback(service, 0, false, ""), template::equals);
+    return rollbackCommand(new Rollback(service, 0, /* releases= */ false, ""), template::equals);
   }
 
   /** The command that returns to a version and keeps the variables. */
@@ -198,7 +198,7 @@ final class ServiceRollouts {
     }
     Optional<String> command =
         rollbackCommand(
-            new Rollback(service, 0, false, name),
+            new Rollback(service, 0, /* releases= */ false, name),
             each -> Objects.equals(each.variables().get(name), value));
     if (command.isEmpty()) {
       throw new IllegalArgumentException(

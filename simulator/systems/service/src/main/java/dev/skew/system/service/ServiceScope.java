@@ -33,7 +33,7 @@ record ServiceScope(ServiceGraph graph, Model model, boolean knowsAllNames) {
 
   /** Creates a scope for the questions that do not depend on the model. */
   ServiceScope(ServiceGraph graph) {
-    this(graph, Model.DEFAULT, false);
+    this(graph, Model.DEFAULT, /* knowsAllNames= */ false);
   }
 
   /** Runs a check, unless errors in the scenario hide its services. */

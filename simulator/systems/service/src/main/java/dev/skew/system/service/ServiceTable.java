@@ -144,8 +144,8 @@ final class ServiceTable {
           Edge.of(Call.DEFAULT),
           List.of(),
           List.of(),
-          false,
-          false,
+          /* deadlines= */ false,
+          /* cancellation= */ false,
           NameResolution.DEFAULT);
 
   private static final Field<Blueprint, Declared> DEFAULT_SERVICE =

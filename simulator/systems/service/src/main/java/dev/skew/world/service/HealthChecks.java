@@ -90,7 +90,7 @@ final class HealthChecks {
   void onPeerLost(NodeId peer) {
     Target target = targets.get(peer);
     if (target != null && target.pendingId != NONE) {
-      record(peer, target, false);
+      record(peer, target, /* passed= */ false);
     }
   }
 
@@ -103,14 +103,14 @@ final class HealthChecks {
       if (context.application().serverOf(edge.to()).cancelsWaits()) {
         context.send(instance, new ServiceMessage.Cancel(target.pendingId));
       }
-      record(instance, target, false);
+      record(instance, target, /* passed= */ false);
       if (pausesBetween) {
         context.after(settings.interval().toNanos(), () -> send(instance, target));
         return;
       }
     }
     if (context.defects().mistake("", edge.to()) == Defect.Mistake.ADDRESS) {
-      record(instance, target, false);
+      record(instance, target, /* passed= */ false);
     } else {
       target.pendingId = context.nextCallId();
       context.send(instance, new ServiceMessage.Call(target.pendingId, REQUEST, 1, 0, check));

@@ -48,7 +48,7 @@ final class JobSchedule {
           settings.name(), endNanos - (isRunning ? settings.typicalPeriodNanos() : 0));
       if (isRunning) {
         Job job = Job.internal(settings.name(), "", context.nowNanos() - elapsedNanos);
-        context.after(remainingNanos, () -> finish(job, true));
+        context.after(remainingNanos, () -> finish(job, /* succeeded= */ true));
       }
     }
     context.signals.add(Signal.JOB_RUNS, 0, settings.name(), "success");

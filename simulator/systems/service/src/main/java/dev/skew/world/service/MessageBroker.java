@@ -80,7 +80,7 @@ final class MessageBroker implements Behavior {
     boolean isOutOfMemory = context.storage.rejectsWrites();
     int accepted = isOutOfMemory ? 0 : (int) Math.min(count, room());
     if (accepted > 0) {
-      publish(accepted, false);
+      publish(accepted, /* isPoison= */ false);
       done.accept(accepted, Result.OK);
     }
     if (accepted < count) {
@@ -115,7 +115,7 @@ final class MessageBroker implements Behavior {
           .filter(each -> skip.partition() < 0 || skip.partition() == each.index)
           .forEach(Courier::skipFailing);
     } else if (action == ServiceInput.Action.PUBLISH_POISON) {
-      publish(1, true);
+      publish(1, /* isPoison= */ true);
     } else if (action == ServiceInput.Action.DISCARD_POISON) {
       couriers.forEach(Courier::discardPoison);
     }
@@ -200,7 +200,7 @@ final class MessageBroker implements Behavior {
           partition.startsWithPoison() ? Envelope.Purpose.POISON_MESSAGE : Envelope.Purpose.MESSAGE;
       consumer.call(
           job,
-          job.forwarded(true),
+          job.forwarded(/* write= */ true),
           new Envelope(purpose, settings.endpoint(), inDelivery),
           (count, result) -> onResult(count, result, context.nowNanos() - job.arrivedNanos));
     }

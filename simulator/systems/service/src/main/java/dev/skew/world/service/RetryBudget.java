@@ -28,7 +28,7 @@ public final class RetryBudget {
   public record Settings(boolean enabled, double share, double minPerSecond, long ttlNanos) {
 
     /** Finagle's defaults, switched off. */
-    public static final Settings OFF = new Settings(false, 0.2, 10, 10_000_000_000L);
+    public static final Settings OFF = new Settings(/* enabled= */ false, 0.2, 10, 10_000_000_000L);
 
     public Settings {
       if (!(share >= 0 && share <= 1_000) || !(minPerSecond >= 0) || ttlNanos < SLICES) {

@@ -12,7 +12,7 @@ package dev.skew.world.service;
 public record ServiceRequest(long id, String user, String key, boolean write, boolean critical) {
   /** A request that an operator sends with a tool, which has checked the name and certificate. */
   public static ServiceRequest manual(boolean write) {
-    return new ServiceRequest(-1, "(operator)", "key-0", write, true);
+    return new ServiceRequest(-1, "(operator)", "key-0", write, /* critical= */ true);
   }
 
   boolean isManual() {

@@ -2,15 +2,15 @@ package dev.skew.world.service;
 
 /** The outcome of a call, as the callee reports it. */
 public enum Status {
-  OK("ok", 200, false),
+  OK("ok", 200, /* retryable= */ false),
   /** It failed, but a write may have taken effect (HTTP 500). */
-  ERROR("error", 500, true),
+  ERROR("error", 500, /* retryable= */ true),
   /** It was rejected before any work was done (HTTP 503). */
-  OVERLOADED("overloaded", 503, true),
+  OVERLOADED("overloaded", 503, /* retryable= */ true),
   /** Its deadline passed before work started (gRPC's DEADLINE_EXCEEDED). */
-  EXPIRED("expired", 504, false),
+  EXPIRED("expired", 504, /* retryable= */ false),
   /** It returned a response that the caller cannot use. */
-  INVALID("invalid", 200, false);
+  INVALID("invalid", 200, /* retryable= */ false);
 
   private final String label;
   private final int code;

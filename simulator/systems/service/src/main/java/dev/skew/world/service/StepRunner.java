@@ -147,7 +147,7 @@ final class StepRunner {
     Dependency cache = dependency(step.cachedIn());
     cache.call(
         job,
-        job.forwarded(false),
+        job.forwarded(/* write= */ false),
         new Envelope(Envelope.Purpose.CACHE_LOOKUP, "", count),
         (looked, lookup) -> {
           if (lookup.isSuccess()) {
@@ -172,7 +172,7 @@ final class StepRunner {
     Job filling = Job.internal(job.handler, job.request().key(), context.nowNanos());
     cache.call(
         filling,
-        filling.forwarded(true),
+        filling.forwarded(/* write= */ true),
         new Envelope(Envelope.Purpose.CACHE_FILL, "", count),
         (some, result) -> {});
   }

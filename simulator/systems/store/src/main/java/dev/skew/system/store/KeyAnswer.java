@@ -47,13 +47,13 @@ sealed interface KeyAnswer {
 
   static void report(KeyAction action, ClientResponse response, Answer answer) {
     if (response.outcome() == Outcome.OK) {
-      answer.onAnswer(true, Reason.verbatim(action.isRead() ? rowOf(response) : "OK"));
+      answer.onAnswer(/* done= */ true, Reason.verbatim(action.isRead() ? rowOf(response) : "OK"));
       return;
     }
     Reason error = response.reason();
     String prefix = response.outcome().label() + ": ";
     answer.onAnswer(
-        false,
+        /* done= */ false,
         new Reason(
             error.code(),
             prefix + error.text(),

@@ -32,12 +32,12 @@ final class NodeRemoval {
     }
     StoreFaults.vote(
         active,
-        new QuarantineAct(false, true),
+        new QuarantineAct(/* isLift= */ false, /* isForced= */ true),
         (isDone, text) -> {
           if (isDone) {
             reassign(active);
           } else {
-            active.answer(false, text);
+            active.answer(/* done= */ false, text);
           }
         });
   }
@@ -53,6 +53,6 @@ final class NodeRemoval {
     store.members().stream()
         .filter(each -> !store.plan().ring().isRemoved(each))
         .forEach(each -> active.get(Cluster.class).deliverLocally(each, copy));
-    active.answer(true, StoreReason.REMOVED.with(node));
+    active.answer(/* done= */ true, StoreReason.REMOVED.with(node));
   }
 }

@@ -50,7 +50,7 @@ record NodetoolChanges(NodetoolSession session) {
           case "setcompactionthroughput" ->
               change(new StorageAction.SetThroughput((long) number(1, 0, 999_999) << 20));
           case "enablehandoff" -> enableHandoff();
-          case "disablehandoff" -> change(new StorageAction.Handoff(false));
+          case "disablehandoff" -> change(new StorageAction.Handoff(/* isEnabled= */ false));
           case "settimeout" ->
               change(
                   new StorageAction.SetTimeout(
@@ -114,7 +114,7 @@ record NodetoolChanges(NodetoolSession session) {
           .error(
               "the scenario has no hinted handoff, so enabling it is not supported in the simulation");
     }
-    return change(new StorageAction.Handoff(true));
+    return change(new StorageAction.Handoff(/* isEnabled= */ true));
   }
 
   private Turn change(Fault command) {

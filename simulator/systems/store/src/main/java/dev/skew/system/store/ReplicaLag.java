@@ -53,7 +53,7 @@ final class ReplicaLag implements Replicas, HistoryObserver {
   public void onCompleted(Invocation invocation, Completion completion) {
     if (invocation.operation().isWrite() && completion.outcome() != Outcome.FAILED) {
       for (String key : invocation.operation().keys()) {
-        compare(key, completion.atNanos(), false);
+        compare(key, completion.atNanos(), /* isOfUnknownAge= */ false);
       }
     }
   }

@@ -24,7 +24,7 @@ record RingChanges(NodetoolChanges changes) {
   Turn decommission() throws OptionException {
     boolean isForced = session().args().has("-f");
     if (!session().deployment().isLikeCassandra()) {
-      return quarantine(new QuarantineAct(false, isForced));
+      return quarantine(new QuarantineAct(/* isLift= */ false, isForced));
     }
     int nodes = session().members().size();
     for (KeyspaceSettings keyspace : session().settings().keyspaces()) {
@@ -45,7 +45,7 @@ record RingChanges(NodetoolChanges changes) {
     if (!session().deployment().store().isQuarantined(session().id())) {
       throw session().args().error("This node has already joined the ring.");
     }
-    return quarantine(new QuarantineAct(true, false));
+    return quarantine(new QuarantineAct(/* isLift= */ true, /* isForced= */ false));
   }
 
   private Turn quarantine(QuarantineAct action) {

@@ -246,10 +246,10 @@ final class StoreServer implements NodeProcess {
 
   private void transfer(StoreEffect.Transfer transfer) {
     if (transfer.writeBytes() == 0 || disk.hasRoomFor(transfer.writeBytes())) {
-      var done = new StoreInput.Transferred(transfer.token(), true);
+      var done = new StoreInput.Transferred(transfer.token(), /* isWritten= */ true);
       disk.transfer(transfer.readBytes(), transfer.writeBytes(), context.disk(), done);
     } else {
-      step(new StoreInput.Transferred(transfer.token(), false));
+      step(new StoreInput.Transferred(transfer.token(), /* isWritten= */ false));
     }
   }
 

@@ -33,7 +33,7 @@ interface StoreTuning extends TuningSupport {
   @Override
   default long restart(RoutineScript script, RoutineScript.Restart step) {
     // A reboot would lose unsynced writes.
-    return script.restart(step.at(), step.down(), step.node(), false);
+    return script.restart(step.at(), step.down(), step.node(), /* reboots= */ false);
   }
 
   @Override

@@ -109,7 +109,7 @@ final class StoreWriteProtocol implements WriteProtocol {
     switch (mutate.cause()) {
       case WRITE -> {
         String text = mutate.standsInFor() < 0 ? "copy" : "copy, to hold as a hint";
-        writeIn(mutate.keyed(), passage, true)
+        writeIn(mutate.keyed(), passage, /* isFromCoordinator= */ true)
             .ifPresent(write -> onRequest(passage, mutate.id(), write, Kind.COPY, text));
       }
       case HINT -> onRepair(passage, mutate.keyed(), "missed copy (hint)");
@@ -119,7 +119,7 @@ final class StoreWriteProtocol implements WriteProtocol {
   }
 
   private void onRepair(Passage passage, KeyedRow row, String text) {
-    writeIn(row, passage, false)
+    writeIn(row, passage, /* isFromCoordinator= */ false)
         .ifPresent(write -> sink.onPassage(write, passage, Kind.REPAIR, text));
   }
 

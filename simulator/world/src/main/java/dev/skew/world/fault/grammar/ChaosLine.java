@@ -113,7 +113,7 @@ public final class ChaosLine {
 
   /** Adds a flag, named without its dashes, and quotes the value if necessary. */
   public ChaosLine with(String flag, String value) {
-    return append(" --" + declared(flag, false) + " " + quote(value));
+    return append(" --" + declared(flag, /* isSwitch= */ false) + " " + quote(value));
   }
 
   /** A value as one word of a command. */
@@ -141,7 +141,7 @@ public final class ChaosLine {
 
   /** Adds a switch if it is set. */
   public ChaosLine with(String flag, boolean isSet) {
-    String name = declared(flag, true);
+    String name = declared(flag, /* isSwitch= */ true);
     return isSet ? append(" --" + name) : this;
   }
 

@@ -114,7 +114,7 @@ public final class FaultType<F extends Fault> {
   /** Starts the declaration of a built-in command that does not act on the server process. */
   public static <F extends Fault> Verb.Builder<F> on(
       Layer layer, String group, String name, Class<F> type) {
-    return new Verb.Builder<>(group, name, type, layer, false);
+    return new Verb.Builder<>(group, name, type, layer, /* isServerSetup= */ false);
   }
 
   /**

@@ -23,7 +23,7 @@ public record SearchEntry(
 
   /** Tried on one node, a minority, a majority and all nodes of each role. */
   public static SearchEntry perRole(String name, String... strengths) {
-    return new SearchEntry(name, "", "--nodes", null, false, List.of(strengths));
+    return new SearchEntry(name, "", "--nodes", null, /* needsPeers= */ false, List.of(strengths));
   }
 
   /** Tried on the given targets, if there are any. */
@@ -49,6 +49,6 @@ public record SearchEntry(
   }
 
   public SearchEntry exceptAll() {
-    return new SearchEntry(name, flags, targetFlag, targets, true, strengths);
+    return new SearchEntry(name, flags, targetFlag, targets, /* needsPeers= */ true, strengths);
   }
 }

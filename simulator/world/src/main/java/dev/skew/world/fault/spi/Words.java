@@ -34,7 +34,7 @@ public final class Words {
       if (Character.isWhitespace(c)) {
         at++;
       } else if (line.startsWith("&&", at)) {
-        words.add(new Word("&&", at, false));
+        words.add(new Word("&&", at, /* quoted= */ false));
         at += 2;
       } else {
         at = readWord(line, at, words, errors);

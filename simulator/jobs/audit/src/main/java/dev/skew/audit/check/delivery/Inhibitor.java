@@ -42,7 +42,7 @@ record Inhibitor(AlertName name, PartialLabels labels, boolean isHeartbeat) {
         .findFirst()
         .map(server -> server.alerting().send(labels))
         .filter(sent -> sent.droppedAt().isEmpty() && !sent.mayBeDropped())
-        .map(sent -> new Inhibitor(name, sent.labels(), true));
+        .map(sent -> new Inhibitor(name, sent.labels(), /* isHeartbeat= */ true));
   }
 
   /** Whether its severity is known to rank below that of a page. */

@@ -122,7 +122,7 @@ final class CauseSchedule {
    */
   private void addUntil(Mechanism fault, long atNanos, @Nullable Long until) {
     DraftEntry.End end =
-        until == null ? ImpactReplay.end(impact) : new DraftEntry.End(until, false);
+        until == null ? ImpactReplay.end(impact) : new DraftEntry.End(until, /* isAction= */ false);
     boolean stays = fault.breaksMonitoring() || staysAfterRepair(fault);
     addEntry(fault, atNanos, stays || end == null ? null : endOfFault(end, atNanos));
     if (end != null) {
@@ -137,13 +137,13 @@ final class CauseSchedule {
 
   private void addEntry(Mechanism fault, long atNanos, DraftEntry.@Nullable End end) {
     int row = entries.isEmpty() ? impact.start().orElseThrow().row() : -1;
-    Part breakage = new Part(fault.breakage(), false, false);
+    Part breakage = new Part(fault.breakage(), /* isAction= */ false, /* isAssumed= */ false);
     entries.add(new DraftEntry(nextId(), row, breakage, atNanos, end, "", fault.every()));
   }
 
   private void addRepair(Mechanism fault, DraftEntry.End end) {
     if (fault.repair().isPresent()) {
-      Part repair = new Part(fault.repair().get(), true, false);
+      Part repair = new Part(fault.repair().get(), /* isAction= */ true, /* isAssumed= */ false);
       entries.add(new DraftEntry(nextId(), -1, repair, end.atNanos(), null, ""));
     }
   }

@@ -14,11 +14,11 @@ import java.util.List;
 record ClauseTarget(String group, List<String> nodes, List<String> peers, boolean isStated) {
 
   static ClauseTarget stated(String group, List<String> nodes) {
-    return new ClauseTarget(group, nodes, List.of(), true);
+    return new ClauseTarget(group, nodes, List.of(), /* isStated= */ true);
   }
 
   static ClauseTarget assumed(String group, List<String> nodes) {
-    return new ClauseTarget(group, nodes, List.of(), false);
+    return new ClauseTarget(group, nodes, List.of(), /* isStated= */ false);
   }
 
   String selector() {

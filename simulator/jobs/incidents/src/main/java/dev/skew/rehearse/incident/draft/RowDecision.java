@@ -27,7 +27,7 @@ record RowDecision(List<Part> parts, Origin origin, String reason, String contra
   record Part(String command, boolean isAction, boolean isAssumed, boolean isFoundLater) {
 
     Part(String command, boolean isAction, boolean isAssumed) {
-      this(command, isAction, isAssumed, false);
+      this(command, isAction, isAssumed, /* isFoundLater= */ false);
     }
   }
 
@@ -44,7 +44,7 @@ record RowDecision(List<Part> parts, Origin origin, String reason, String contra
     List<Part> parts = new ArrayList<>();
     for (String command : Commands.split(text)) {
       boolean isAction = Commands.isEnd(command) || Commands.parse(command).isOperatorAct();
-      parts.add(new Part(command, isAction, false));
+      parts.add(new Part(command, isAction, /* isAssumed= */ false));
     }
     return new RowDecision(parts, origin, "");
   }

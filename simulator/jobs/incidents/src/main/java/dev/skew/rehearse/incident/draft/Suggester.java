@@ -192,7 +192,7 @@ final class Suggester {
     if (!broken.isEmpty()) {
       record(Kind.ACTION, "replace", target);
       if (!awaitReturn(broken) && isReplaced) {
-        end(broken, true);
+        end(broken, /* isAction= */ true);
       }
     }
     return true;
@@ -325,7 +325,7 @@ final class Suggester {
   }
 
   private void record(Kind kind, String topic, ClauseTarget target) {
-    history.add(new RowEvent("", row, kind, topic, target, now(), false));
+    history.add(new RowEvent("", row, kind, topic, target, now(), /* canEnd= */ false));
   }
 
   /** A node that is back has recovered from whatever it had. */
@@ -382,7 +382,7 @@ final class Suggester {
             .filter(event -> !event.isDown() || returnOf(event.target()).isEmpty())
             .toList();
     if (!faults.isEmpty()) {
-      end(faults, false);
+      end(faults, /* isAction= */ false);
       notes.add(ASSUMED + "end, because no earlier row reports the end of the fault");
     }
   }

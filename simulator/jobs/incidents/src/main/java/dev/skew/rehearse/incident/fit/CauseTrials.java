@@ -164,7 +164,7 @@ public record CauseTrials(Draft draft, long seed, SimulationRunner runner) {
     ImpactRecorder recorder =
         new ImpactRecorder(trial.recorded(), Draft.routineEntries(trial.scenario()));
     runner.run(RunRequest.of(trial.scenario().withoutMeasuredExpectations(), seed), recorder);
-    ReplayCheck check = ReplayCheck.of(recorder, true, nanos -> "");
+    ReplayCheck check = ReplayCheck.of(recorder, /* hasFault= */ true, nanos -> "");
     Optional<Observed> seen = recorder.observed();
     Optional<String> conflict = whole.conflict();
     Result result =

@@ -53,7 +53,7 @@ record FitTrial(
       monitoring.restrictTo(List.of(), analysis.observedMetrics());
       Report report = runner.run(request, monitoring);
       Analysis.Observation observation =
-          analysis.observe(monitoring.series().withoutHistory(), false);
+          analysis.observe(monitoring.series().withoutHistory(), /* isRelabeled= */ false);
       return new FitTrial(
           analysis,
           findings,

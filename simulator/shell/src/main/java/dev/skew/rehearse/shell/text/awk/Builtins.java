@@ -122,8 +122,8 @@ final class Builtins {
     Node by = arguments.size() > 2 ? arguments.get(2) : new Node.Variable("FS");
     List<String> parts =
         by instanceof Node.Match literal
-            ? state.fields().split(text, literal.regex(), true)
-            : state.fields().split(text, state.text(by), false);
+            ? state.fields().split(text, literal.regex(), /* isRegex= */ true)
+            : state.fields().split(text, state.text(by), /* isRegex= */ false);
     state.budget().spend(4L * parts.size());
     Map<String, Object> elements = state.array(array.name());
     elements.clear();

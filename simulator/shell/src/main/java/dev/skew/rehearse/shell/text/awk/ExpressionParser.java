@@ -180,7 +180,7 @@ final class ExpressionParser {
     Node node = primary();
     if (node instanceof Target target) {
       if (lexer.is("++", "--")) {
-        return increment(target, lexer.take(), false);
+        return increment(target, lexer.take(), /* isPrefix= */ false);
       }
       if (lexer.is("=", "+=", "-=", "*=", "/=", "%=", "^=")) {
         char operator = lexer.take().charAt(0);
@@ -229,7 +229,7 @@ final class ExpressionParser {
     }
     if (lexer.is("++", "--")) {
       String operator = lexer.take();
-      return increment(target(), operator, true);
+      return increment(target(), operator, /* isPrefix= */ true);
     }
     if (lexer.accept("getline")) {
       return getline();
@@ -256,7 +256,7 @@ final class ExpressionParser {
   }
 
   private Node subscript(String closer) {
-    List<Node> parts = list(false);
+    List<Node> parts = list(/* isOfPrint= */ false);
     lexer.expect(closer);
     return parts.size() == 1 ? parts.get(0) : state -> state.join(parts, state.text("SUBSEP"));
   }
@@ -287,7 +287,7 @@ final class ExpressionParser {
 
   private List<Node> arguments() {
     lexer.expect("(");
-    List<Node> arguments = lexer.is(")") ? List.of() : list(false);
+    List<Node> arguments = lexer.is(")") ? List.of() : list(/* isOfPrint= */ false);
     lexer.expect(")");
     return arguments;
   }

@@ -83,7 +83,7 @@ final class Fields {
     if (fields == null) {
       fields = new ArrayList<>();
       for (String part : state.text("RS").isEmpty() ? Lines.of(line) : List.of(line)) {
-        fields.addAll(split(part, separator, false));
+        fields.addAll(split(part, separator, /* isRegex= */ false));
       }
     }
     return fields;

@@ -116,7 +116,7 @@ final class ProgramParser {
       statement = branch();
     } else if (lexer.accept("while")) {
       Node test = condition();
-      statement = loop(test, statement(), TRUE, false);
+      statement = loop(test, statement(), TRUE, /* runsOnce= */ false);
     } else if (lexer.accept("for")) {
       statement = forLoop();
     } else {
@@ -168,7 +168,7 @@ final class ProgramParser {
     Node first = optionalBefore(";");
     Node test = optionalBefore(";");
     Node step = optionalBefore(")");
-    Statement loop = loop(test, statement(), step, false);
+    Statement loop = loop(test, statement(), step, /* runsOnce= */ false);
     return state -> {
       first.evaluate(state);
       return loop.execute(state);
@@ -230,7 +230,7 @@ final class ProgramParser {
       Statement body = statement();
       lexer.skip("\n", ";");
       lexer.expect("while");
-      return loop(condition(), body, TRUE, true);
+      return loop(condition(), body, TRUE, /* runsOnce= */ true);
     }
     Node node = expressions.expression();
     return simple(node::evaluate);
@@ -285,14 +285,14 @@ final class ProgramParser {
     }
     int start = lexer.position();
     if (lexer.accept("(")) {
-      List<Node> enclosed = expressions.list(false);
+      List<Node> enclosed = expressions.list(/* isOfPrint= */ false);
       lexer.expect(")");
       if (isAtEnd() || lexer.is(">", ">>", "|")) {
         return enclosed;
       }
       lexer.seek(start);
     }
-    return expressions.list(true);
+    return expressions.list(/* isOfPrint= */ true);
   }
 
   private static Statement simple(Consumer<State> action) {

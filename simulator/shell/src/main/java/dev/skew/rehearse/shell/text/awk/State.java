@@ -185,7 +185,7 @@ final class State {
 
   Regex regex(String source) {
     return regexes.computeIfAbsent(
-        source, unused -> Regex.of(source, Regex.Syntax.AWK, false, budget()));
+        source, unused -> Regex.of(source, Regex.Syntax.AWK, /* ignoresCase= */ false, budget()));
   }
 
   Object call(String name, List<Node> arguments) {
@@ -243,7 +243,7 @@ final class State {
       openFiles.put(file, content);
     }
     if (file.startsWith("/dev/")) {
-      invocation.write(file, text, true);
+      invocation.write(file, text, /* appends= */ true);
     } else {
       Budget.requireLength(content.append(text).length());
     }
@@ -253,7 +253,7 @@ final class State {
   boolean close(String file) {
     StringBuilder content = openFiles.remove(file);
     if (content != null) {
-      invocation.write(file, content.toString(), true);
+      invocation.write(file, content.toString(), /* appends= */ true);
     }
     return input.close(file) || content != null;
   }

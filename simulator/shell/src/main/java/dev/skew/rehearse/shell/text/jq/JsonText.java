@@ -15,7 +15,7 @@ import java.util.Map;
  */
 record JsonText(String indent, boolean sortsKeys, boolean isAscii) {
 
-  static final JsonText COMPACT = new JsonText("", false, false);
+  static final JsonText COMPACT = new JsonText("", /* sortsKeys= */ false, /* isAscii= */ false);
 
   String of(JsonNode value) {
     StringBuilder out = new StringBuilder();

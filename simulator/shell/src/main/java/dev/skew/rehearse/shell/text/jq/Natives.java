@@ -51,8 +51,8 @@ final class Natives {
     add(root, "tojson", in -> TextNode.valueOf(JsonText.COMPACT.of(in)));
     add(root, "tostring", in -> TextNode.valueOf(text(in)));
     add(root, "tonumber", Natives::toNumber);
-    add(root, "_sort_by", (in, keys) -> grouped(in, keys, false));
-    add(root, "_group_by", (in, keys) -> grouped(in, keys, true));
+    add(root, "_sort_by", (in, keys) -> grouped(in, keys, /* keepsGroups= */ false));
+    add(root, "_group_by", (in, keys) -> grouped(in, keys, /* keepsGroups= */ true));
     add(
         root,
         "strftime",

@@ -38,7 +38,7 @@ final class RegexFunctions {
         3,
         (scope, args, in, path, output, version) -> {
           String flags = first(args.get(2), scope, in).asText("");
-          JsonNode matches = match(in, first(args.get(0), scope, in), flags, false);
+          JsonNode matches = match(in, first(args.get(0), scope, in), flags, /* isTest= */ false);
           output.emit(substitute(in.asText(), matches, args.get(1), scope), null);
         });
   }

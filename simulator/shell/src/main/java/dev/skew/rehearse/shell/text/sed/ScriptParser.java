@@ -102,8 +102,8 @@ final class ScriptParser {
 
   private String sets() {
     char delimiter = delimiter("`y' command");
-    String from = Escapes.expand(delimited(delimiter, false, "`y' command"));
-    String to = Escapes.expand(delimited(delimiter, false, "`y' command"));
+    String from = Escapes.expand(delimited(delimiter, /* isRegex= */ false, "`y' command"));
+    String to = Escapes.expand(delimited(delimiter, /* isRegex= */ false, "`y' command"));
     if (from.length() != to.length()) {
       throw error("strings for `y' command are different lengths");
     }
@@ -115,7 +115,7 @@ final class ScriptParser {
       return new Address(Kind.LAST, 0, 0, null);
     }
     if (accept("\\\\") || script.startsWith("/", at)) {
-      String source = delimited(delimiter("address regex"), true, "address regex");
+      String source = delimited(delimiter("address regex"), /* isRegex= */ true, "address regex");
       return new Address(Kind.REGEX, 0, 0, regex(source, accept("I")));
     }
     String number = take("\\+?\\d{1,9}");
@@ -136,8 +136,8 @@ final class ScriptParser {
 
   private Substitution substitution() {
     char delimiter = delimiter("`s' command");
-    String source = delimited(delimiter, true, "`s' command");
-    String replacement = delimited(delimiter, false, "`s' command");
+    String source = delimited(delimiter, /* isRegex= */ true, "`s' command");
+    String replacement = delimited(delimiter, /* isRegex= */ false, "`s' command");
     String flags = take("(?:[gpiImMew]|[1-9]\\d{0,5}+(?!\\d))*+");
     if (flags.matches(".*[mMew].*")) {
       throw ToolException.unsupported("the flag m, e or w of the s command");

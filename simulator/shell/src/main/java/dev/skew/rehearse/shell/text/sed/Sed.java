@@ -57,9 +57,9 @@ public final class Sed implements Toolbox {
     for (Source source : sources) {
       String edited = edit(io, args, commands, List.of(source));
       if (!args.value("-i", "").isEmpty()) {
-        io.write(source.name() + args.value("-i", ""), source.text(), false);
+        io.write(source.name() + args.value("-i", ""), source.text(), /* appends= */ false);
       }
-      io.write(args.has("-i") ? source.name() : "/dev/stdout", edited, false);
+      io.write(args.has("-i") ? source.name() : "/dev/stdout", edited, /* appends= */ false);
     }
   }
 

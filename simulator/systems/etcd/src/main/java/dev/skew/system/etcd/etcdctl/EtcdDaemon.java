@@ -67,7 +67,7 @@ record EtcdDaemon(EtcdCluster cluster) implements Tool {
           .turn();
     }
     return Acts.of(
-        chaos(new EtcdAction.ForceNewCluster(true)).on(host),
+        chaos(new EtcdAction.ForceNewCluster(/* isOffline= */ true)).on(host),
         outcome ->
             outcome.isDone()
                 ? Turn.fail(

@@ -75,7 +75,7 @@ final class EtcdHealth {
       Health health =
           member
               .flatMap(server -> read(endpoint, server, cluster, client.minor() >= 5))
-              .orElse(new Health(endpoint, false, client.timeout().toNanos()));
+              .orElse(new Health(endpoint, /* isHealthy= */ false, client.timeout().toNanos()));
       all.add(health);
       if (client.failsHandshake(endpoint)) {
         warnings.append(client.warning(1, client.connection(endpoint), client.dialError(endpoint)));

@@ -98,7 +98,7 @@ record EtcdMembers(EtcdClient client) {
             EtcdCluster.id(server, node),
             node,
             client.args().has("--learner"),
-            false,
+            /* isStarted= */ false,
             client.cluster().scheme());
     String initialCluster =
         members(server).stream()

@@ -17,25 +17,25 @@ final class EtcdctlText {
 
   private static final List<Column> STATUS =
       List.of(
-          new Column("ENDPOINT", false, MemberStatus::endpoint),
-          new Column("ID", false, m -> Long.toHexString(m.id())),
-          new Column("VERSION", false, MemberStatus::version),
-          new Column("STORAGE VERSION", true, EtcdctlText::storageVersion),
-          new Column("DB SIZE", false, m -> bytes(m.databaseBytes())),
-          new Column("IN USE", true, m -> bytes(m.inUseBytes())),
+          new Column("ENDPOINT", /* isNew= */ false, MemberStatus::endpoint),
+          new Column("ID", /* isNew= */ false, m -> Long.toHexString(m.id())),
+          new Column("VERSION", /* isNew= */ false, MemberStatus::version),
+          new Column("STORAGE VERSION", /* isNew= */ true, EtcdctlText::storageVersion),
+          new Column("DB SIZE", /* isNew= */ false, m -> bytes(m.databaseBytes())),
+          new Column("IN USE", /* isNew= */ true, m -> bytes(m.inUseBytes())),
           new Column(
               "PERCENTAGE NOT IN USE",
-              true,
+              /* isNew= */ true,
               m -> (100 - 100 * m.inUseBytes() / m.databaseBytes()) + "%"),
-          new Column("QUOTA", true, m -> bytes(m.quotaBytes())),
-          new Column("IS LEADER", false, MemberStatus::isLeader),
-          new Column("IS LEARNER", false, MemberStatus::isLearner),
-          new Column("RAFT TERM", false, MemberStatus::raftTerm),
-          new Column("RAFT INDEX", false, MemberStatus::raftIndex),
-          new Column("RAFT APPLIED INDEX", false, MemberStatus::appliedIndex),
-          new Column("ERRORS", false, m -> String.join(", ", m.errors())),
-          new Column("DOWNGRADE TARGET VERSION", true, m -> ""),
-          new Column("DOWNGRADE ENABLED", true, m -> false));
+          new Column("QUOTA", /* isNew= */ true, m -> bytes(m.quotaBytes())),
+          new Column("IS LEADER", /* isNew= */ false, MemberStatus::isLeader),
+          new Column("IS LEARNER", /* isNew= */ false, MemberStatus::isLearner),
+          new Column("RAFT TERM", /* isNew= */ false, MemberStatus::raftTerm),
+          new Column("RAFT INDEX", /* isNew= */ false, MemberStatus::raftIndex),
+          new Column("RAFT APPLIED INDEX", /* isNew= */ false, MemberStatus::appliedIndex),
+          new Column("ERRORS", /* isNew= */ false, m -> String.join(", ", m.errors())),
+          new Column("DOWNGRADE TARGET VERSION", /* isNew= */ true, m -> ""),
+          new Column("DOWNGRADE ENABLED", /* isNew= */ true, m -> false));
 
   /** The output format ({@code -w}). */
   enum Format {

@@ -168,8 +168,8 @@ record BehaviorChecker(Evidence evidence) {
   }
 
   private void rejoiningMemberDisrupts() {
-    double[] gap = gapAfterHeal(false);
-    double[] gapWithPreVote = gapAfterHeal(true);
+    double[] gap = gapAfterHeal(/* preVote= */ false);
+    double[] gapWithPreVote = gapAfterHeal(/* preVote= */ true);
     if (gap.length == 0) {
       return;
     }
@@ -222,7 +222,7 @@ record BehaviorChecker(Evidence evidence) {
   }
 
   private void failedPutsCanCommit() {
-    double[] lateCommits = lateCommits(true);
+    double[] lateCommits = lateCommits(/* leaderSide= */ true);
     if (lateCommits.length == 0) {
       return;
     }
@@ -235,7 +235,7 @@ record BehaviorChecker(Evidence evidence) {
         "seen in %s of runs with the leader partitioned, %.1f per run; %.1f per run " + "otherwise",
         percent(fraction(lateCommits, n -> n > 0)),
         mean(lateCommits),
-        mean(lateCommits(false)));
+        mean(lateCommits(/* leaderSide= */ false)));
   }
 
   private void restartKeepsTermAndLeader() {

@@ -28,7 +28,7 @@ final class Controls {
                 named(slow.recorded(), "slow leader"),
                 slow.cluster(),
                 slow.reorder(),
-                true,
+                /* slowLeader= */ true,
                 List.of(new Experiment.Block("put", "leader", 50, 0, 0))));
       }
     }

@@ -201,7 +201,7 @@ public final class Backend {
     if (defragCallers.size() == 1) {
       long startNanos = context.nowNanos();
       server.log(ServerEvent.Kind.DEFRAG_STARTED, sizeBytes());
-      scan(inUseBytes(), true, () -> onDefragmented(startNanos));
+      scan(inUseBytes(), /* rewrites= */ true, () -> onDefragmented(startNanos));
     }
     return true;
   }
@@ -222,7 +222,7 @@ public final class Backend {
     long bytes = sizeBytes();
     scan(
         bytes,
-        false,
+        /* rewrites= */ false,
         () -> {
           counters.snapshotReads.observeNanos(context.nowNanos() - startNanos);
           server.calls().countSent(bytes);

@@ -92,7 +92,7 @@ public final class CoordinationRequests {
       requests.read(
           client,
           id,
-          false,
+          /* isLinearizable= */ false,
           store -> store.success(Coordination.Entry.encode(entries(store, range.prefix()))));
     } else if (operation instanceof Coordination.Put put) {
       Operation write = new Operation.Put(put.key(), put.value());

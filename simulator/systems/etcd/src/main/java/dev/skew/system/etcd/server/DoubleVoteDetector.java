@@ -83,7 +83,7 @@ final class DoubleVoteDetector {
       return message;
     }
     context.trace(new VoteEvent.VotedTwice(context.self(), to, firstChoice.get(), message.term()));
-    return new VoteResponse(message.term(), true);
+    return new VoteResponse(message.term(), /* granted= */ true);
   }
 
   void onReport(BallotReport report) {

@@ -134,7 +134,7 @@ public final class EtcdServer implements NodeProcess {
     } else if (message instanceof MemberGone) {
       onRemoved();
     } else if (message instanceof SnapshotAccepted) {
-      step(new RaftInput.SnapshotSent(from, true));
+      step(new RaftInput.SnapshotSent(from, /* arrived= */ true));
     } else if (message instanceof AdminRequest request) {
       if (accepts(from, request.id(), request)) {
         admin.onRequest(from, request);
@@ -226,7 +226,7 @@ public final class EtcdServer implements NodeProcess {
     counters.onDisconnect(peer, channel);
     transport.onDisconnect(peer, channel);
     if (channel == Channel.RAFT_PIPELINE) {
-      step(new RaftInput.SnapshotSent(peer, false));
+      step(new RaftInput.SnapshotSent(peer, /* arrived= */ false));
     }
   }
 
@@ -235,7 +235,7 @@ public final class EtcdServer implements NodeProcess {
     counters.onUnreachable(peer);
     step(new RaftInput.PeerUnreachable(peer));
     if (channel == Channel.RAFT_PIPELINE) {
-      step(new RaftInput.SnapshotSent(peer, false));
+      step(new RaftInput.SnapshotSent(peer, /* arrived= */ false));
     }
   }
 

@@ -30,7 +30,7 @@ public record EtcdSettings(
           100 * SimTime.MILLISECOND,
           7 * SimTime.SECOND,
           0,
-          false,
+          /* voteEvidence= */ false,
           ServerOptions.RAFT_ONLY);
 
   public EtcdSettings {

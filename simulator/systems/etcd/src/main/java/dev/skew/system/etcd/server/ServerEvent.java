@@ -22,26 +22,26 @@ public record ServerEvent(NodeId node, Kind type, String peer, long value, boole
 
   /** The types, each with the fields that it uses. */
   public enum Kind implements Keyword {
-    PUBLISHED(false, ""),
-    PUBLISH_FAILED(false, ""),
-    SLOW_FSYNC(false, "took-nanos"),
-    SLOW_APPLY(false, "took-nanos"),
-    HEARTBEAT_LATE(true, "exceeded-nanos"),
-    PEER_LOST(true, ""),
-    PEER_UNHEALTHY(true, ""),
-    PEER_ACTIVE(true, ""),
-    CLUSTER_MISMATCH(true, ""),
-    CERTIFICATE_REJECTED(true, ""),
-    PEER_CERTIFICATE_INVALID(true, ""),
-    QUOTA_EXCEEDED(false, "bytes"),
-    ALARM_RAISED(true, ""),
-    ALARM_DISARMED(true, ""),
-    COMPACTED(false, "revision"),
-    DEFRAG_STARTED(false, "bytes"),
-    DEFRAG_FINISHED(false, "bytes"),
-    SNAPSHOT_SENT(false, "bytes"),
-    WATCH_COMPACTED(false, "revision"),
-    REMOVED(false, "");
+    PUBLISHED(/* hasPeer= */ false, ""),
+    PUBLISH_FAILED(/* hasPeer= */ false, ""),
+    SLOW_FSYNC(/* hasPeer= */ false, "took-nanos"),
+    SLOW_APPLY(/* hasPeer= */ false, "took-nanos"),
+    HEARTBEAT_LATE(/* hasPeer= */ true, "exceeded-nanos"),
+    PEER_LOST(/* hasPeer= */ true, ""),
+    PEER_UNHEALTHY(/* hasPeer= */ true, ""),
+    PEER_ACTIVE(/* hasPeer= */ true, ""),
+    CLUSTER_MISMATCH(/* hasPeer= */ true, ""),
+    CERTIFICATE_REJECTED(/* hasPeer= */ true, ""),
+    PEER_CERTIFICATE_INVALID(/* hasPeer= */ true, ""),
+    QUOTA_EXCEEDED(/* hasPeer= */ false, "bytes"),
+    ALARM_RAISED(/* hasPeer= */ true, ""),
+    ALARM_DISARMED(/* hasPeer= */ true, ""),
+    COMPACTED(/* hasPeer= */ false, "revision"),
+    DEFRAG_STARTED(/* hasPeer= */ false, "bytes"),
+    DEFRAG_FINISHED(/* hasPeer= */ false, "bytes"),
+    SNAPSHOT_SENT(/* hasPeer= */ false, "bytes"),
+    WATCH_COMPACTED(/* hasPeer= */ false, "revision"),
+    REMOVED(/* hasPeer= */ false, "");
 
     private final boolean hasPeer;
     private final String valueField;

@@ -154,7 +154,7 @@ record Chronyc(Node node) {
     }
     boolean skipsBurst =
         words.size() == 3 && daemon.isChrony() && node.hosts().premises().hasChronyDetails();
-    return runChaos(chaos(new TimeAct.AddSource(name, true, skipsBurst)));
+    return runChaos(chaos(new TimeAct.AddSource(name, /* isTemporary= */ true, skipsBurst)));
   }
 
   private Turn delete(List<String> words, TimeDaemon daemon) {
@@ -162,7 +162,7 @@ record Chronyc(Node node) {
       return Turn.fail(1, "Invalid syntax for address");
     }
     return daemon.polls(words.get(1))
-        ? runChaos(chaos(new TimeAct.RemoveSource(words.get(1), true)))
+        ? runChaos(chaos(new TimeAct.RemoveSource(words.get(1), /* isTemporary= */ true)))
         : refuse("503 No such source");
   }
 

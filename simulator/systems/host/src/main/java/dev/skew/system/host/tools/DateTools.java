@@ -65,13 +65,13 @@ final class DateTools {
               "measure or step a node's clock once",
               "ssh NODE sudo chronyd -q|-Q ['server NAME iburst']\n",
               OneShotSync.CHRONYD,
-              (node, args) -> new OneShotSync(node, true).run(args)),
+              (node, args) -> new OneShotSync(node, /* isChrony= */ true).run(args)),
           timeTool(
               "ntpd",
               "step a node's clock once",
               "ssh NODE sudo ntpd -gq [NAME]\n",
               OneShotSync.NTPD,
-              (node, args) -> new OneShotSync(node, false).run(args)),
+              (node, args) -> new OneShotSync(node, /* isChrony= */ false).run(args)),
           timeTool(
               "ntpdate",
               "step a node's clock to NTP time",

@@ -111,9 +111,9 @@ final class DiskTools {
           List.of(
               each.device(),
               "ext4",
-              amount(each.sizeBytes(), false, args),
-              amount(used, false, args),
-              amount(each.availableBytes(), false, args),
+              amount(each.sizeBytes(), /* isCount= */ false, args),
+              amount(used, /* isCount= */ false, args),
+              amount(each.availableBytes(), /* isCount= */ false, args),
               percent(used, each.availableBytes()),
               percent(each.inodes() - each.freeInodes(), each.freeInodes()),
               each.mountpoint());

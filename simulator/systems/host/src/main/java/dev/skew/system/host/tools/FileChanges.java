@@ -46,7 +46,7 @@ final class FileChanges {
                   touch.each(
                       touch.requiredOperands(),
                       "touch",
-                      path -> touch.files().write(touch.call(), path, "", true))),
+                      path -> touch.files().write(touch.call(), path, "", /* isAppend= */ true))),
           FileCall.tool(
               "mkdir",
               "create a directory",
@@ -60,13 +60,13 @@ final class FileChanges {
               Options.gnu("cp")
                   .flags("-r -R --recursive -a --archive", "-f --force", "-p")
                   .unsupported("-i -n -u -v -l -s -t -T"),
-              cp -> transfer(cp, false)),
+              cp -> transfer(cp, /* isMove= */ false)),
           FileCall.tool(
               "mv",
               "move files",
               "SOURCE... TARGET",
               Options.gnu("mv").flags("-f --force").unsupported("-i -n -u -v -t -T"),
-              mv -> transfer(mv, true)));
+              mv -> transfer(mv, /* isMove= */ true)));
 
   private FileChanges() {}
 
@@ -115,7 +115,7 @@ final class FileChanges {
     return truncate.each(
         truncate.requiredOperands(),
         "open",
-        path -> truncate.files().write(truncate.call(), path, "", false));
+        path -> truncate.files().write(truncate.call(), path, "", /* isAppend= */ false));
   }
 
   private static Turn mkdir(FileCall mkdir) throws OptionException {
@@ -136,7 +136,7 @@ final class FileChanges {
     }
     List<String> sources = operands.subList(0, operands.size() - 1);
     if (!isMove) {
-      return tool.each(sources, "copy", path -> transfer(tool, path, target, false));
+      return tool.each(sources, "copy", path -> transfer(tool, path, target, /* isMove= */ false));
     }
     return new Removal(tool, sources, "moved")
         .refusal()
@@ -148,7 +148,7 @@ final class FileChanges {
     List<String> copied = new ArrayList<>();
     FileCall.Action copy =
         path ->
-            transfer(mv, path, target, true)
+            transfer(mv, path, target, /* isMove= */ true)
                 .andThen(
                     answer -> {
                       if (answer.exitCode() == 0) {
@@ -205,7 +205,7 @@ final class FileChanges {
               if (!file.isDirectory()) {
                 return tool.files().write(tool.call(), path, file.content().get(), false);
               }
-              return tool.files().createDirectory(tool.call(), path, true);
+              return tool.files().createDirectory(tool.call(), path, /* withParents= */ true);
             })
         .andThen(answer -> Turn.done(ShellAnswer.failure(0, note).then(answer)));
   }

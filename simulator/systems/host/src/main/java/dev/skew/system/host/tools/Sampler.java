@@ -64,7 +64,7 @@ final class Sampler {
   /** Labels each report with its time, and ends with one that covers all intervals. */
   Turn runWithAverage(String header, BiFunction<String, Sample, String> report) {
     Sample first = Sample.of(node);
-    return run(true, header, sample -> report.apply(time(node), sample))
+    return run(/* skipsFirst= */ true, header, sample -> report.apply(time(node), sample))
         .andThen(
             answer ->
                 Turn.done(

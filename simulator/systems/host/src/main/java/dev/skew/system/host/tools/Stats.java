@@ -85,7 +85,7 @@ final class Stats {
             : "%2.0f %2.0f      0 %6d %6d %6d    0    0 %5.0f %5.0f    -    - %2.0f %2.0f %2.0f %2.0f  0";
     return sampler(node, args)
         .run(
-            false,
+            /* skipsFirst= */ false,
             isWide ? WIDE_HEADER : HEADER,
             sample -> {
               Memory memory = node.os().memory();

@@ -33,11 +33,11 @@ public final class Events {
   }
 
   public void normal(ApiObject<?> object, String source, String reason, String message) {
-    add(new Event(object.key(), false, reason, source, message));
+    add(new Event(object.key(), /* isWarning= */ false, reason, source, message));
   }
 
   public void warning(ApiObject<?> object, String source, String reason, String message) {
-    add(new Event(object.key(), true, reason, source, message));
+    add(new Event(object.key(), /* isWarning= */ true, reason, source, message));
   }
 
   public void add(Event event) {

@@ -40,13 +40,13 @@ public final class JsonPatch {
         operation.at("op").required().choice("add", "remove", "replace", "move", "copy", "test");
     if (name.equals("remove")) {
       find(tree, path);
-      return change(tree, path, steps(path), false, null);
+      return change(tree, path, steps(path), /* inserts= */ false, null);
     }
     if (name.matches("move|copy")) {
       Fields from = operation.at("from").required();
       Object moved = find(tree, from);
       Object rest = name.equals("move") ? change(tree, from, steps(from), false, null) : tree;
-      return change(rest, path, steps(path), true, moved);
+      return change(rest, path, steps(path), /* inserts= */ true, moved);
     }
     Object value = operation.at("value").value();
     if (value == null) {

@@ -4,12 +4,12 @@ package dev.skew.system.kubernetes.api;
 public record Portion(int value, boolean isPercent) {
   static Portion read(Fields field) {
     if (field.text().matches("[0-9]{1,3}%")) {
-      return new Portion(Integer.parseInt(field.text().replace("%", "")), true);
+      return new Portion(Integer.parseInt(field.text().replace("%", "")), /* isPercent= */ true);
     }
     if (!(field.value() instanceof Long)) {
       throw field.expected("an integer, or a percentage such as 25%");
     }
-    return new Portion(field.count(0, Scalable.MAX_REPLICAS), false);
+    return new Portion(field.count(0, Scalable.MAX_REPLICAS), /* isPercent= */ false);
   }
 
   public int roundedUp(int total) {

@@ -172,7 +172,7 @@ public abstract class KubernetesCluster extends Deployment implements Placement 
     new InitialState(
             this,
             () -> {
-              kubelets.values().forEach(each -> each.sync(api, true));
+              kubelets.values().forEach(each -> each.sync(api, /* isConnected= */ true));
               control.sync();
             },
             Optional.of(new PastRollouts(this, cluster.seed().fork("noise", "rollouts").random()))

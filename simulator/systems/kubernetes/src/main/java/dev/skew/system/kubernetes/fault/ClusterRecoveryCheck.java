@@ -145,7 +145,7 @@ public final class ClusterRecoveryCheck implements RecoveryCheck {
     Node.Spec usual =
         originals.get(key) instanceof Node original
             ? original.spec()
-            : new Node.Spec(false, List.of());
+            : new Node.Spec(/* isUnschedulable= */ false, List.of());
     if (node.spec().isUnschedulable() && !usual.isUnschedulable() && !isInMaintenance(id)) {
       problems.add(RecoveryProblem.measure(id.name() + " is still cordoned"));
     }

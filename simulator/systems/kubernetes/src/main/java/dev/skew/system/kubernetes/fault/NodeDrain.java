@@ -33,7 +33,7 @@ final class NodeDrain {
     drain.nodes().stream()
         .filter(node -> !node.spec().isUnschedulable())
         .forEach(drain.cordonedByIt::add);
-    drain.cordonedByIt.forEach(node -> drain.cordon(node, true));
+    drain.cordonedByIt.forEach(node -> drain.cordon(node, /* isCordoned= */ true));
     Ticker.start(active, RETRY, drain::retry, drain::finish);
     drain.evict();
   }

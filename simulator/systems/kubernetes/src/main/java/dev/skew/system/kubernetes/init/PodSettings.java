@@ -131,7 +131,7 @@ final class PodSettings {
     for (Source source :
         Stream.of(
                 sources.find(kind(false), volume.textAt("configMap", "name"), workload),
-                sources.find(kind(true), secret, workload))
+                sources.find(kind(/* isSecret= */ true), secret, workload))
             .flatMap(Optional::stream)
             .toList()) {
       source.data().entrySet().stream()

@@ -28,7 +28,7 @@ final class Access {
                   List.of(
                       List.of("CURRENT", "NAME", "CLUSTER", "AUTHINFO", "NAMESPACE"),
                       List.of("*", CONTEXT, CONTEXT, "oncall", request.contextNamespace())),
-                  true));
+                  /* hasHeader= */ true));
       default -> throw KubectlException.unsupported("kubectl config " + String.join(" ", words));
     };
   }

@@ -58,11 +58,11 @@ record ClusterView(KubernetesCluster cluster, Hosts hosts, Times times) implemen
     add(
         "cordon",
         ApiClient.OPTIONS,
-        (client, words) -> new NodeCommands(client).cordon(words, true));
+        (client, words) -> new NodeCommands(client).cordon(words, /* cordons= */ true));
     add(
         "uncordon",
         ApiClient.OPTIONS,
-        (client, words) -> new NodeCommands(client).cordon(words, false));
+        (client, words) -> new NodeCommands(client).cordon(words, /* cordons= */ false));
     add("taint", NodeCommands.TAINT, (client, words) -> new NodeCommands(client).taint(words));
     add("drain", Drain.OPTIONS, Drain::run);
     add(

@@ -62,7 +62,7 @@ final class Drain {
     List<Drain> drains =
         client.request().nodes(words).stream().map(each -> new Drain(client, each.name())).toList();
     return Request.thenShown(
-        new NodeCommands(client).cordon(words, true),
+        new NodeCommands(client).cordon(words, /* cordons= */ true),
         () -> Request.eachShown(drains, Drain::start));
   }
 

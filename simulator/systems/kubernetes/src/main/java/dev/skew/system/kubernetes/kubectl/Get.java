@@ -53,7 +53,7 @@ record Get(Request request) {
                     .sorted(Comparator.comparing(each -> each.text("lastTimestamp")))
                     .toList(),
                 List.of(),
-                false));
+                /* isSingle= */ false));
   }
 
   private Turn show(Supplier<Request.Found> query) {
@@ -215,6 +215,6 @@ record Get(Request request) {
 
   /** Aligns rows, of which the first is the header. */
   static String table(List<List<String>> all, boolean hasHeader) {
-    return Columns.align(all.subList(hasHeader ? 0 : 1, all.size()), 3, false);
+    return Columns.align(all.subList(hasHeader ? 0 : 1, all.size()), 3, /* padsLast= */ false);
   }
 }

@@ -247,7 +247,7 @@ record PodShell(KubernetesCluster cluster, Pod pod, Kubelet kubelet, ContainerPr
                 + kubelet.machine().id()
                 + "\n"
             : "";
-    return Turn.done(ShellAnswer.of(Columns.align(rows, 2, false)).withHints(hint));
+    return Turn.done(ShellAnswer.of(Columns.align(rows, 2, /* padsLast= */ false)).withHints(hint));
   }
 
   private static String usageTitles(Arguments args) {

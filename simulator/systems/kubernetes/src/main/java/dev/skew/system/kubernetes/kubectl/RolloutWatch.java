@@ -25,7 +25,7 @@ final class RolloutWatch {
       waiting = pods.ready() + " of " + pods.updated() + " updated replicas are available...";
     }
     return waiting.isEmpty()
-        ? new Progress(true, "deployment \"" + name + "\" successfully rolled out")
+        ? new Progress(/* isDone= */ true, "deployment \"" + name + "\" successfully rolled out")
         : new Progress(
             false, "Waiting for deployment \"" + name + "\" rollout to finish: " + waiting);
   }
@@ -36,15 +36,15 @@ final class RolloutWatch {
   static Progress ofStatefulSet(int replicas, int partition, Counts pods) {
     if (pods.ready() < replicas) {
       return new Progress(
-          false, "Waiting for " + (replicas - pods.ready()) + " pods to be ready...");
+          /* isDone= */ false, "Waiting for " + (replicas - pods.ready()) + " pods to be ready...");
     }
     return pods.updated() < replicas - partition
         ? new Progress(
-            false,
+            /* isDone= */ false,
             "Waiting for partitioned roll out to finish: %d out of %d new pods have been updated..."
                 .formatted(pods.updated(), replicas - partition))
         : new Progress(
-            true,
+            /* isDone= */ true,
             "partitioned roll out complete: " + pods.updated() + " new pods have been updated...");
   }
 

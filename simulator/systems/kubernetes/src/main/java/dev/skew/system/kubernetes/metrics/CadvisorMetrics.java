@@ -55,12 +55,12 @@ final class CadvisorMetrics implements ScrapeEndpoint {
     MetricWriter page = new MetricWriter(new DemandedSink(sink));
     page.count(CORES, kubelet.host().spec().cores());
     page.count(MEMORY, kubelet.host().spec().memoryBytes());
-    collect(page, true);
+    collect(page, /* withPast= */ true);
   }
 
   @Override
   public void collectRecent(MetricSink sink) {
-    collect(new MetricWriter(new DemandedSink(sink)), false);
+    collect(new MetricWriter(new DemandedSink(sink)), /* withPast= */ false);
   }
 
   private void collect(MetricWriter page, boolean withPast) {

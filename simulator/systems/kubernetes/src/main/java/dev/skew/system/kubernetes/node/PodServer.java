@@ -87,7 +87,7 @@ final class PodServer {
   }
 
   void kill() {
-    machine.handle(new NodeActor.Crash(false, false));
+    machine.handle(new NodeActor.Crash(/* powerLost= */ false, /* torn= */ false));
   }
 
   /** Without power it neither answers nor closes its connections. */

@@ -68,9 +68,9 @@ final class FieldForms {
   private FieldForms() {}
 
   static Map<String, Object> served(Kind kind, Object object) {
-    Map<String, Object> body = Trees.copy(served("", object, false));
+    Map<String, Object> body = Trees.copy(served("", object, /* isText= */ false));
     if (kind == Kind.CONFIG_MAP) {
-      body.computeIfPresent("data", (key, data) -> served(key, data, true));
+      body.computeIfPresent("data", (key, data) -> served(key, data, /* isText= */ true));
     }
     return body;
   }

@@ -107,8 +107,8 @@ record ResultFormat(Layout layout, boolean hasNames, boolean isRaw) {
     return new SqlAnswer(
         names.stream().map(name -> new SqlAnswer.Column(name, "VARCHAR")).toList(),
         List.copyOf(result.rows()),
-        false,
-        false,
+        /* isCut= */ false,
+        /* isVertical= */ false,
         List.of());
   }
 }

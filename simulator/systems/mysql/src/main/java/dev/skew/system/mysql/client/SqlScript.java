@@ -30,14 +30,14 @@ final class SqlScript {
     while (script.at < input.length()) {
       script.step();
     }
-    script.end(false, 0);
+    script.end(/* isVertical= */ false, 0);
     return script.statements;
   }
 
   private void step() {
     char next = input.charAt(at);
     if (next == ';') {
-      end(false, 1);
+      end(/* isVertical= */ false, 1);
     } else if (input.startsWith("\\G", at) || input.startsWith("\\g", at)) {
       end(input.charAt(at + 1) == 'G', 2);
     } else if (next == '#' || input.startsWith("-- ", at) || input.startsWith("--\n", at)) {

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** The statements that change a table. They run in a session of the server, and can wait there. */
 record WriteStatements(MysqlConnection connection, ClientSession session) {
 
-  private static final AllRows ALL_ROWS = new AllRows("k|v", true);
+  private static final AllRows ALL_ROWS = new AllRows("k|v", /* numbersAreConditions= */ true);
   private static final Pattern TOKEN =
       Pattern.compile("'[^']*+'|\"[^\"]*+\"|\\w++|[<>=!]++|[^\\s`]");
 

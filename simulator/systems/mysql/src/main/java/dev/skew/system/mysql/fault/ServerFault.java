@@ -112,7 +112,7 @@ public interface ServerFault extends Fault {
   record Write(Verb verb, String key, String value, boolean isLogged) implements Statement {
 
     AdminStatement statement() {
-      return new AdminStatement.Write(verb, key, value, isLogged, false);
+      return new AdminStatement.Write(verb, key, value, isLogged, /* isForced= */ false);
     }
   }
 

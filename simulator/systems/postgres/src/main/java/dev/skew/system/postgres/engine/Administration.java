@@ -102,7 +102,7 @@ public final class Administration {
         isFull ? "VACUUM FULL" : "VACUUM",
         isFull ? Locks.Mode.ACCESS_EXCLUSIVE : Locks.Mode.SHARE_UPDATE_EXCLUSIVE,
         done,
-        finish -> server.vacuum().run(false, isFull, finish));
+        finish -> server.vacuum().run(/* isAutomatic= */ false, isFull, finish));
   }
 
   /** Runs a statement in a session of its own, once it has its lock. */

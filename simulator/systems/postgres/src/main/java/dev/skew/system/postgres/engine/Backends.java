@@ -260,7 +260,7 @@ public final class Backends {
 
   private void endTransaction(Backend backend, Stat result) {
     server.statistics().add(result, backend.weight);
-    server.scans().setScanning(backend, false);
+    server.scans().setScanning(backend, /* isScanning= */ false);
     backend.weight = 1;
     backend.ended++;
     backend.onError = null;

@@ -110,7 +110,7 @@ public final class DataDirectory {
 
   /** Adds a physical slot that reserves the WAL from the last checkpoint on. */
   public void addSlot(String name) {
-    slots.putIfAbsent(name, new Slot(name, false, redoLsn, 0));
+    slots.putIfAbsent(name, new Slot(name, /* isLogical= */ false, redoLsn, 0));
   }
 
   public long systemId() {

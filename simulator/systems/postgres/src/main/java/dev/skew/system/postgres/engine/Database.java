@@ -23,7 +23,7 @@ public final class Database {
    * @param connectionLimit -1 for none
    */
   public record Login(boolean isAllowed, int connectionLimit) {
-    public static final Login UNLIMITED = new Login(true, -1);
+    public static final Login UNLIMITED = new Login(/* isAllowed= */ true, -1);
   }
 
   /** A transaction between {@code PREPARE TRANSACTION} and its commit or rollback. */

@@ -162,7 +162,7 @@ public final class Locks {
     Mode mode = granted.remove(backend);
     boolean wasQueued = queue.remove(backend) != null;
     if (mode == Mode.ACCESS_EXCLUSIVE && !server.isInRecovery()) {
-      server.commits().log(new WalRecord.TableLock(false));
+      server.commits().log(new WalRecord.TableLock(/* isHeld= */ false));
     }
     rowWaits.remove(backend);
     String key = heldRows.remove(backend);
@@ -232,7 +232,7 @@ public final class Locks {
     check(isFree(mode), "backend %d gets a conflicting lock", backend.pid());
     granted.put(backend, mode);
     if (mode == Mode.ACCESS_EXCLUSIVE && !server.isInRecovery()) {
-      server.commits().log(new WalRecord.TableLock(true));
+      server.commits().log(new WalRecord.TableLock(/* isHeld= */ true));
     }
   }
 

@@ -150,7 +150,7 @@ public final class Postgres {
   private void acceptWrites(Runnable done) {
     vacuum.onWritable();
     program.log(Level.INFO, "LOG:  database system is ready to accept connections");
-    commits.log(new WalRecord.TableLock(false), done);
+    commits.log(new WalRecord.TableLock(/* isHeld= */ false), done);
   }
 
   /** A fast shutdown. A primary waits until its standbys have the shutdown checkpoint. */

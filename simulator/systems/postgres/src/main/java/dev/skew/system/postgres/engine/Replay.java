@@ -126,7 +126,7 @@ public final class Replay {
 
   /** Waits for the queries that a record would break, and cancels them after the maximum delay. */
   private boolean resolveConflicts(WalRecord record) {
-    boolean isLock = record.change().equals(new WalRecord.TableLock(true));
+    boolean isLock = record.change().equals(new WalRecord.TableLock(/* isHeld= */ true));
     if (isLock && !record.equals(conflicting) && !holdsTable()) {
       server.locks().lockTable(startup, Locks.Mode.ACCESS_EXCLUSIVE, () -> {});
     }

@@ -140,7 +140,7 @@ public final class ServerControl {
             last.tableBytes(),
             tools.wallNanos(),
             tools.virtualNanos(),
-            new WalRecord.TableLock(false));
+            new WalRecord.TableLock(/* isHeld= */ false));
     data.wal.append(List.of(checkpoint), lsn);
     data.wal.onFlushed(lsn);
     data.replayed = checkpoint;

@@ -37,7 +37,7 @@ public final class SlowQueryJob extends Job {
   private static void run(Postgres server, Backend session) {
     server.statistics().add(Stat.SEQ_SCAN, 1);
     server.backends().begin(session, QUERY, error -> onError(server, session, error));
-    Runnable scan = () -> server.scans().setScanning(session, true);
+    Runnable scan = () -> server.scans().setScanning(session, /* isScanning= */ true);
     server.locks().lockTable(session, Locks.Mode.ACCESS_SHARE, scan);
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record StandbyNames(boolean isQuorum, int count, List<String> names) {
 
-  static final StandbyNames NONE = new StandbyNames(false, 0, List.of());
+  static final StandbyNames NONE = new StandbyNames(/* isQuorum= */ false, 0, List.of());
 
   private static final Pattern COUNTED =
       Pattern.compile("(?i)(any|first)?\\s*([1-9]\\d{0,3})\\s*\\((.*)\\)");

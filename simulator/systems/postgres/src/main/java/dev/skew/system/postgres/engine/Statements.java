@@ -126,12 +126,12 @@ public final class Statements {
     server.statistics().add(Stat.SEQ_SCAN, backend.weight);
     backend.blocks = countScan(tableBlocks() * backend.weight);
     backend.waitsFor = uncachedShare() > 0 ? Backend.Wait.DATA_FILE : Backend.Wait.NONE;
-    server.scans().setScanning(backend, true);
+    server.scans().setScanning(backend, /* isScanning= */ true);
     backends.after(
         backend,
         scanNanos,
         () -> {
-          server.scans().setScanning(backend, false);
+          server.scans().setScanning(backend, /* isScanning= */ false);
           next.run();
         });
   }

@@ -55,7 +55,7 @@ public final class Vacuum {
     for (WalSender each : server.senders().all()) {
       horizon = each.xmin == 0 ? horizon : Math.min(horizon, each.xmin);
     }
-    return Math.min(horizon, slotXmin(false));
+    return Math.min(horizon, slotXmin(/* isLogical= */ false));
   }
 
   /** The table grows to hold all row versions, and only {@code VACUUM FULL} shrinks it. */
@@ -120,7 +120,7 @@ public final class Vacuum {
             && server.statistics().get(Stat.DEAD_TUPLES) > threshold;
     if ((isBloated || xidAge() > freezeMaxAge())
         && server.locks().blockers(null, Locks.Mode.SHARE_UPDATE_EXCLUSIVE).isEmpty()) {
-      run(true, false, () -> {});
+      run(/* isAutomatic= */ true, /* isFull= */ false, () -> {});
     }
   }
 

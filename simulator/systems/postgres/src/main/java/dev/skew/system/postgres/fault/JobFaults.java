@@ -93,7 +93,7 @@ public final class JobFaults {
                       "start a client that opens connections and never closes them",
                       args -> new ConnectionLeak(args.get(RATE)))
                   .phrase("leak connections to PostgreSQL at {rate}"),
-              false,
+              /* needsPrimary= */ false,
               (fault, client) -> new ConnectionLeakJob(client, fault.perSecond())),
           job(
                   fault("idle-transaction", IdleTransaction.class)
@@ -102,7 +102,7 @@ public final class JobFaults {
                           "leave a transaction open, which holds back vacuum",
                           args -> new IdleTransaction(args.get(ROWS)))
                       .phrase("leave a transaction open[ that has updated {rows} of the rows]"),
-                  false,
+                  /* needsPrimary= */ false,
                   (fault, client) -> new IdleTransactionJob(client, fault.rowShare()))
               .search(searchOnPrimary("idle transaction", "--rows 10%", "--rows 100%")),
           job(
@@ -112,21 +112,21 @@ public final class JobFaults {
                       "rewrite the table under an exclusive lock",
                       args -> new Migration(args.get(LOCK_TIME)))
                   .phrase("rewrite the table under an exclusive lock, which takes {takes}"),
-              true,
+              /* needsPrimary= */ true,
               (fault, client) -> MigrationJob.rewritingTable(client, fault.takes().toNanos())),
           job(
               fault("lock-queue", LockQueue.class)
                   .make(
                       "start an ALTER TABLE that waits for an idle transaction",
                       args -> new LockQueue()),
-              true,
+              /* needsPrimary= */ true,
               (fault, client) -> MigrationJob.behindReader(client)),
           job(
               fault("slow-query", SlowQuery.class)
                   .with(COUNT, SlowQuery::count)
                   .make("run reports that do not end", args -> new SlowQuery(args.get(COUNT)))
                   .phrase("run reports that do not end, {count} at a time"),
-              false,
+              /* needsPrimary= */ false,
               (fault, client) -> new SlowQueryJob(client, fault.count())),
           job(
               fault("deadlocks", Deadlocks.class)
@@ -135,7 +135,7 @@ public final class JobFaults {
                       "start a batch job whose sessions deadlock",
                       args -> new Deadlocks(args.get(DEADLOCK_RATE)))
                   .phrase("start a batch job whose sessions deadlock at {rate}"),
-              true,
+              /* needsPrimary= */ true,
               (fault, client) -> new DeadlockJob(client, fault.perSecond())),
           job(
               fault("bulk-load", BulkLoad.class)
@@ -147,7 +147,7 @@ public final class JobFaults {
                   .phrase(
                       "start a batch job that writes {wal} of WAL per second"
                           + "[, in transactions at {transactions}]"),
-              true,
+              /* needsPrimary= */ true,
               (fault, client) -> new BulkLoadJob(client, fault.walBytes(), fault.perSecond())));
 
   private JobFaults() {}

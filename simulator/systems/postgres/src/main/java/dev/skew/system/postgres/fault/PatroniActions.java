@@ -137,7 +137,7 @@ final class PatroniActions {
                           .ifPresentOrElse(
                               patroni ->
                                   request.send(active.fault(), patroni.operations(), response),
-                              () -> response.send(false, "Read timed out")));
+                              () -> response.send(/* isDone= */ false, "Read timed out")));
             });
   }
 

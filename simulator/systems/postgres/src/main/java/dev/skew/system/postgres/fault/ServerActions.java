@@ -41,7 +41,7 @@ final class ServerActions {
         active,
         active.nodes(),
         (host, response) -> {
-          Runnable answer = () -> response.send(true, "server stopped");
+          Runnable answer = () -> response.send(/* isDone= */ true, "server stopped");
           if (active.fault().isImmediate()) {
             host.control().stopImmediately();
             answer.run();

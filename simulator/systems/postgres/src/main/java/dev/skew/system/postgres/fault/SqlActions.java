@@ -103,7 +103,7 @@ final class SqlActions {
                   .make(
                       "end sessions (pg_terminate_backend)", args -> new Terminate(sessions(args)))
                   .phrase("end the sessions[ {pids}][ of {user}]"),
-              (action, server) -> signal(server, action.sessions(), true)),
+              (action, server) -> signal(server, action.sessions(), /* terminates= */ true)),
           immediate(
               action("cancel", Cancel.class)
                   .with(PIDS, action -> action.sessions().pids())
@@ -112,7 +112,7 @@ final class SqlActions {
                       "cancel the statements of sessions (pg_cancel_backend)",
                       args -> new Cancel(sessions(args)))
                   .phrase("cancel the statements of the sessions[ {pids}][ of {user}]"),
-              (action, server) -> signal(server, action.sessions(), false)),
+              (action, server) -> signal(server, action.sessions(), /* terminates= */ false)),
           statement(
               action("limit-role", LimitRole.class)
                   .with(ROLE, LimitRole::role)
@@ -279,7 +279,7 @@ final class SqlActions {
                       host.postgres()
                           .ifPresentOrElse(
                               server -> run(statement, active.fault(), server, response),
-                              () -> response.send(false, Errors.REFUSED)));
+                              () -> response.send(/* isDone= */ false, Errors.REFUSED)));
             });
   }
 

@@ -179,7 +179,7 @@ public final class StateFaults {
 
   private static void abandonSlot(ActiveFault<AbandonedSlot> active) {
     String name = active.fault().name();
-    onServers(active, server -> server.administration().createSlot(name, true));
+    onServers(active, server -> server.administration().createSlot(name, /* isLogical= */ true));
     for (NodeId node : active.nodes()) {
       PostgresCommands.releaseWhen(
           active,

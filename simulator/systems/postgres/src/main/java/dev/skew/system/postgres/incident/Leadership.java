@@ -38,8 +38,8 @@ final class Leadership {
       handover("switchover", chaos(PostgresAction.Switchover.class));
   private static final Kind PROMOTION =
       Kind.action("promotion", chaos(PostgresAction.Promote.class), "promote");
-  private static final Kind PAUSED = maintenance("maintenance mode", true);
-  private static final Kind RESUMED = maintenance("end of maintenance mode", false);
+  private static final Kind PAUSED = maintenance("maintenance mode", /* isPaused= */ true);
+  private static final Kind RESUMED = maintenance("end of maintenance mode", /* isPaused= */ false);
   private static final Kind FROZEN =
       Kind.fault("frozen Patroni", chaos(ProcessFaults.FreezePatroni.class), "freeze-patroni");
   private static final Kind KILLED =
@@ -322,6 +322,6 @@ final class Leadership {
 
   private static Kind maintenance(String label, boolean isPaused) {
     ChaosLine command = chaos(PostgresAction.EditConfig.class).with("set", "pause=" + isPaused);
-    return new Kind(label, command.toString(), "maintenance", true);
+    return new Kind(label, command.toString(), "maintenance", /* isAction= */ true);
   }
 }

@@ -46,7 +46,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
       List.of(
           new PatroniExporter(
               "patroni-3.0",
-              false,
+              /* isNamed= */ false,
               common(Patroni::version)
                   .flag(
                       "master",
@@ -54,7 +54,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
                       status -> status.has("master"))),
           new PatroniExporter(
               "patroni-4.0",
-              true,
+              /* isNamed= */ true,
               common(patroni -> "4.0.0")
                   .flag(
                       "postgres_streaming",

@@ -45,7 +45,7 @@ enum ScrapedProgram {
         port,
         pattern,
         "/metrics",
-        false,
+        /* describesOthers= */ false,
         versions().stream().map(Page::version).toList());
   }
 

@@ -96,7 +96,7 @@ final class Dcs {
   void updateLock(Runnable next, Runnable onRefused, Runnable onError) {
     long deadline = deadline();
     refreshLease(
-        true,
+        /* isForced= */ true,
         deadline,
         () -> {
           if (known.entry(ClusterState.LEADER).lease() == lease) {
@@ -146,7 +146,7 @@ final class Dcs {
   void publishMember(String json, Runnable next) {
     Coordination.Entry own = known.entry(ClusterState.MEMBERS + program.self().name());
     refreshLease(
-        false,
+        /* isForced= */ false,
         deadline(),
         () -> {
           if (own.lease() == lease && own.value().equals(json)) {
@@ -282,7 +282,7 @@ final class Dcs {
             }
             case NO_LEASE -> {
               lease = 0;
-              refreshLease(true, deadline, next, onError);
+              refreshLease(/* isForced= */ true, deadline, next, onError);
             }
             case UNAVAILABLE -> onError.run();
           }

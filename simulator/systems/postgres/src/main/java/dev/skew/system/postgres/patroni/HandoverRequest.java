@@ -9,10 +9,10 @@ package dev.skew.system.postgres.patroni;
 public record HandoverRequest(boolean isSwitchover, String candidate) {
 
   public static HandoverRequest switchover(String candidate) {
-    return new HandoverRequest(true, candidate);
+    return new HandoverRequest(/* isSwitchover= */ true, candidate);
   }
 
   public static HandoverRequest failover(String candidate) {
-    return new HandoverRequest(false, candidate);
+    return new HandoverRequest(/* isSwitchover= */ false, candidate);
   }
 }

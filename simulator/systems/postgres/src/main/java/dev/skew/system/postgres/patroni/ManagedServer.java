@@ -117,7 +117,7 @@ final class ManagedServer {
     if (host.config().isSynchronous()) {
       values.put(Parameter.SYNCHRONOUS_STANDBY_NAMES, standbyNames);
     }
-    if (data().filter(each -> each.configure(values, true)).isPresent()) {
+    if (data().filter(each -> each.configure(values, /* byPatroni= */ true)).isPresent()) {
       running().ifPresent(Postgres::reload);
     }
   }

@@ -66,7 +66,7 @@ public final class Operations {
     List<String> members = candidates(leader, request.candidate());
     String refusal = refusal(request.isSwitchover(), leader, request.candidate(), members);
     if (!refusal.isEmpty()) {
-      response.send(false, refusal);
+      response.send(/* isDone= */ false, refusal);
       return;
     }
     patroni
@@ -88,7 +88,7 @@ public final class Operations {
 
   private void fail(HandoverRequest request, HandoverFailure failure, Response response) {
     patroni.failedHandovers().add(request, failure);
-    response.send(false, failure.body(request.isSwitchover()));
+    response.send(/* isDone= */ false, failure.body(request.isSwitchover()));
   }
 
   private List<String> candidates(String leader, String candidate) {
@@ -181,7 +181,7 @@ public final class Operations {
       return;
     }
     if (server.data().isEmpty()) {
-      response.send(false, "restart failed");
+      response.send(/* isDone= */ false, "restart failed");
       return;
     }
     server.run(
@@ -213,14 +213,14 @@ public final class Operations {
         () -> {
           Optional<NodeId> leader = patroni.leaderToFollow();
           if (dcs.hasLock()) {
-            response.send(false, "I am the leader, can not reinitialize");
+            response.send(/* isDone= */ false, "I am the leader, can not reinitialize");
           } else if (leader.isEmpty()) {
-            response.send(false, "Cluster has no leader, can not reinitialize");
+            response.send(/* isDone= */ false, "Cluster has no leader, can not reinitialize");
           } else if (server.action().isPresent() && program.nowNanos() < deadlineNanos) {
             program.after(SimTime.SECOND / 4, () -> reinitialize(response, deadlineNanos));
           } else if (!isBusy(response)) {
             server.run("reinitialize", done -> server.reinitialize(leader.get(), done));
-            response.send(true, "reinitialize started");
+            response.send(/* isDone= */ true, "reinitialize started");
           }
         });
   }
@@ -231,6 +231,6 @@ public final class Operations {
   }
 
   private void withCluster(Response response, Runnable next) {
-    program.run(() -> dcs.load(next, () -> response.send(false, DCS_UNAVAILABLE)));
+    program.run(() -> dcs.load(next, () -> response.send(/* isDone= */ false, DCS_UNAVAILABLE)));
   }
 }

@@ -89,14 +89,14 @@ public final class Patroni {
       dcs.publishMember(
           server.memberJson(), () -> program.after(randomPhase(), this::runFirstCycle));
     } else {
-      runCycle(false);
+      runCycle(/* isStale= */ false);
     }
   }
 
   private void runFirstCycle() {
     nextRunWallNanos = program.wallNanos();
     isSettling = false;
-    runCycle(false);
+    runCycle(/* isStale= */ false);
   }
 
   private long randomPhase() {
@@ -165,7 +165,7 @@ public final class Patroni {
     } else if (config().isFailsafe() && members.contains(program.self().name())) {
       peers.call(
           members,
-          true,
+          /* isFailsafe= */ true,
           replies -> {
             if (replies.stream().filter(each -> !each.isPrimary()).count() == members.size() - 1) {
               continueInFailsafeMode();

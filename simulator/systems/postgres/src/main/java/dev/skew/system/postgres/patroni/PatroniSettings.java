@@ -28,18 +28,18 @@ public record PatroniSettings(
 
   private static PatroniSettings defaults(boolean checksOwner) {
     return new PatroniSettings(
-        true,
+        /* enabled= */ true,
         Duration.ofSeconds(30),
         Duration.ofSeconds(10),
         Duration.ofSeconds(10),
         1 << 20,
-        false,
+        /* failsafeMode= */ false,
         SynchronousMode.OFF,
         1,
-        true,
-        true,
+        /* usePgRewind= */ true,
+        /* useSlots= */ true,
         Duration.ofMinutes(5),
-        false,
+        /* watchdog= */ false,
         checksOwner);
   }
 

@@ -37,7 +37,7 @@ final class Peers {
   void statuses(Collection<String> members, Consumer<List<RestMessage.Reply>> next) {
     call(
         members,
-        false,
+        /* isFailsafe= */ false,
         all -> next.accept(all.stream().filter(RestMessage.Reply::isRunning).toList()));
   }
 

@@ -18,7 +18,7 @@ public record PoolerSettings(
     Duration queryWaitTimeout) {
 
   public static final PoolerSettings DEFAULT =
-      new PoolerSettings(false, 20, 100, 0, Duration.ofMinutes(2));
+      new PoolerSettings(/* enabled= */ false, 20, 100, 0, Duration.ofMinutes(2));
 
   /** The settings that the admin console can change. */
   public enum Name implements Keyword {

@@ -47,7 +47,7 @@ final class Lexer {
       return quoted('\'', first != '\'', Kind.STRING);
     }
     if (skip("\"")) {
-      return quoted('"', false, Kind.QUOTED);
+      return quoted('"', /* hasEscapes= */ false, Kind.QUOTED);
     }
     if (skip("\\")) {
       return command();

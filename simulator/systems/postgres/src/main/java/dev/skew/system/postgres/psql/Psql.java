@@ -211,7 +211,7 @@ final class Psql implements Foreground {
         && items.stream().anyMatch(item -> item.kind() == Script.Kind.COMMAND)) {
       items = List.of(new Script.Item(Script.Kind.STATEMENT, text, 1));
     }
-    return new Source("", new ArrayDeque<>(items), true);
+    return new Source("", new ArrayDeque<>(items), /* isRequest= */ true);
   }
 
   private Source file(String path) {
@@ -225,7 +225,7 @@ final class Psql implements Foreground {
   }
 
   private static Source script(String file, String text) {
-    return new Source(file, new ArrayDeque<>(Script.split(text)), false);
+    return new Source(file, new ArrayDeque<>(Script.split(text)), /* isRequest= */ false);
   }
 
   /** Runs a file next. */

@@ -29,7 +29,7 @@ final class SqlError extends RuntimeException {
   private final boolean isFatal;
 
   SqlError(String message) {
-    this(ERROR + message, "", -1, false);
+    this(ERROR + message, "", -1, /* isFatal= */ false);
   }
 
   private SqlError(String headline, String details, int offset, boolean isFatal) {

@@ -196,7 +196,7 @@ public final class DatabaseHost implements NodeProcess {
     if (channel == Channel.CLIENT_REQUEST) {
       frontend.onDisconnect(peer);
     }
-    onLost(peer, channel, false);
+    onLost(peer, channel, /* isTimeout= */ false);
   }
 
   @Override

@@ -18,7 +18,7 @@ record MemberCommands(PatroniClient client, Arguments args) {
   private static final int POLL_SECONDS = 2;
 
   Turn restart(ClusterView view) {
-    List<String> members = select(view, args.value("-r", "any"), true);
+    List<String> members = select(view, args.value("-r", "any"), /* isAllByDefault= */ true);
     client.requireNow("restart", args.value("--scheduled"), args.has("--force"));
     confirm("restart", members);
     if (!args.has("--force")
@@ -40,7 +40,7 @@ record MemberCommands(PatroniClient client, Arguments args) {
   }
 
   Turn reload(ClusterView view) {
-    List<String> members = select(view, args.value("-r", "any"), true);
+    List<String> members = select(view, args.value("-r", "any"), /* isAllByDefault= */ true);
     confirm("reload", members);
     long seconds =
         view.keys().config().map(DynamicConfig::loopWaitNanos).orElse(0L) / SimTime.SECOND;
@@ -59,7 +59,7 @@ record MemberCommands(PatroniClient client, Arguments args) {
   }
 
   Turn reinit(ClusterView view) {
-    List<String> members = new ArrayList<>(select(view, "replica", false));
+    List<String> members = new ArrayList<>(select(view, "replica", /* isAllByDefault= */ false));
     if (members.isEmpty() && !args.has("--force")) {
       List<String> replicas = view.names("replica");
       members.add(
@@ -113,7 +113,7 @@ record MemberCommands(PatroniClient client, Arguments args) {
     if (named.isEmpty() && candidates.isEmpty()) {
       throw terminal().error(args.operand(0) + " cluster doesn't have any members");
     }
-    terminal().print(view.list(args.operand(0), "pretty", false));
+    terminal().print(view.list(args.operand(0), "pretty", /* isExtended= */ false));
     List<String> members =
         candidates.stream()
             .filter(name -> named.isEmpty() ? isAllByDefault : named.contains(name))

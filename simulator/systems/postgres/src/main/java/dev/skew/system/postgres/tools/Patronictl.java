@@ -131,7 +131,7 @@ record Patronictl(PatroniClient client, Arguments args) {
     MemberCommands members = new MemberCommands(client, args);
     return switch (command) {
       case "list" -> tool.list(args.value("-f", "pretty"), args.has("-e"), args.has("-t"));
-      case "topology" -> tool.list("topology", false, false);
+      case "topology" -> tool.list("topology", /* isExtended= */ false, /* hasTimestamp= */ false);
       case "version" -> client.terminal().step(tool::version);
       case "history" -> reading.apply(view -> tool.print(view.history(args.value("-f", "pretty"))));
       case "dsn" -> reading.apply(tool::dsn);

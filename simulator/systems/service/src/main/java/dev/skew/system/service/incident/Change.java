@@ -81,7 +81,7 @@ record Change(Measured series, Episode when, double usual, double level, double 
     Curve curve = series.curve();
     Map<Long, Double> mirrored = new TreeMap<>();
     IntStream.range(0, curve.size()).forEach(i -> mirrored.put(-curve.time(i), curve.value(i)));
-    return find(series.with(Curve.of(mirrored)), floor, true)
+    return find(series.with(Curve.of(mirrored)), floor, /* isRise= */ true)
         .filter(each -> each.when.isOpen() && each.strength() >= StrictMath.log(MAX_NORMAL_FACTOR))
         .map(each -> new Change(series, mirrored(each.when), each.usual, each.level, floor));
   }

@@ -148,7 +148,7 @@ final class Origins {
     if (isApart || service.equals(leader) || calls.isAbove(service, leader)) {
       return false;
     }
-    boolean isLocal = score(leader, true) > 0;
+    boolean isLocal = score(leader, /* isResource= */ true) > 0;
     boolean isKnown = calls.contains(leader) && calls.contains(service);
     // A callee that is down and one that is no longer called both lose their traffic.
     boolean isSilent = other.quantity() == Quantity.TRAFFIC && other.level() < other.usual() / 10;

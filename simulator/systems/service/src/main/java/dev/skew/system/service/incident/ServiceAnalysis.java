@@ -88,9 +88,9 @@ final class ServiceAnalysis implements RecordedApplication {
     List<Change> atStart = new ArrayList<>();
     for (Measured each : series) {
       double floor = weights.floor(each);
-      Optional<Change> rise = Change.find(each, floor, true);
+      Optional<Change> rise = Change.find(each, floor, /* isRise= */ true);
       if (each.quantity() == Quantity.TRAFFIC) {
-        rise.or(() -> Change.find(each, floor, false)).ifPresent(later::add);
+        rise.or(() -> Change.find(each, floor, /* isRise= */ false)).ifPresent(later::add);
       } else {
         rise.filter(weights::isReal).ifPresent(later::add);
         Change.findAtStart(each, floor).filter(weights::isReal).ifPresent(atStart::add);
@@ -191,7 +191,7 @@ final class ServiceAnalysis implements RecordedApplication {
       note(
           each ->
               each.quantity() != Quantity.TRAFFIC
-                  && Change.find(each, weights.floor(each), false).isPresent(),
+                  && Change.find(each, weights.floor(each), /* isRise= */ false).isPresent(),
           "The data starts with higher values than it has later in %s. If the incident had begun, export an earlier period too.");
       notes.add(
           "Changes are found within the data, so an incident that lasts throughout is not found.");
