@@ -31,7 +31,7 @@ class TidyIT {
       Pattern.compile("https?://[^ \"<>]*(nex" + "us|artif" + "actory|verd" + "accio)");
   private static final Pattern PRONOUN_COMMENT =
       Pattern.compile(
-          "(?i)(/\\*\\*?|//|@param \\S+|@return|@throws \\S+)[\\s*]+(those|that of)\\b");
+          "(?i)(/\\*\\*?|//|@param \\S+|@return|@throws \\S+)[\\s*]+(those|that of|likewise)\\b");
   private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)#?([^)\\s]*)\\)");
 
   private static SourceTree tree = new SourceTree(Path.of(""), List.of());
@@ -73,6 +73,7 @@ class TidyIT {
     "'/** %s of the run. */', Those, The faults",
     "'/**\n * %s of the run.\n */', That, The seed",
     "' * @param seed %s of the run', that, the seed",
+    "'/** %s for a pod. */', Likewise, The address",
     "'count++; // %s left out', those, the faults"
   })
   void findsACommentThatBeginsWithAPronoun(String comment, String pronoun, String noun) {
