@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param evaluations the number that were run
  * @param queries the number of queries, including equivalent forms
- * @param failures one for each failed evaluation, with file and line
+ * @param failures the failures, one for each failed evaluation, with file and line
  * @param skipped counts of skipped evaluations, by missing feature
  */
 public record PromqlScriptReport(

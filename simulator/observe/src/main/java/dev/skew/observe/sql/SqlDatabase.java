@@ -68,7 +68,7 @@ public final class SqlDatabase {
   /**
    * Runs a query, SHOW TABLES, DESCRIBE or a system's status statement.
    *
-   * @param values one for each {@code ?} placeholder, in order
+   * @param values the values, one for each {@code ?} placeholder, in order
    * @throws SqlQueryException if the statement fails
    */
   public SqlAnswer execute(String sql, List<String> values) throws SqlQueryException {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A machine with a monitoring agent.
  *
- * @param role such as {@code etcd}
+ * @param role the role, such as {@code etcd}
  * @param version the initially installed software version
  * @param handle null if no server runs, as on clients
  * @param timeDaemon null if the clock is not synchronized

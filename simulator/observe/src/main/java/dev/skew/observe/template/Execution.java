@@ -12,6 +12,7 @@ import dev.skew.observe.template.Node.Pipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One expansion of a template ({@code text/template/exec.go}). */
@@ -187,7 +188,7 @@ final class Execution {
     for (Command command : pipeline.commands()) {
       value = command(command, dot, value);
     }
-    return java.util.Objects.requireNonNull(value);
+    return Objects.requireNonNull(value);
   }
 
   /**

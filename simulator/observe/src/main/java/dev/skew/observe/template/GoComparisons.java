@@ -1,6 +1,7 @@
 package dev.skew.observe.template;
 
 import dev.skew.observe.telemetry.Labels;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
@@ -34,7 +35,7 @@ final class GoComparisons {
   /** Returns the bytes in a string, or the entries in a map or list. */
   static long length(Object value) {
     if (value instanceof String text) {
-      return text.getBytes(java.nio.charset.StandardCharsets.UTF_8).length;
+      return text.getBytes(StandardCharsets.UTF_8).length;
     }
     if (value instanceof Labels labels) {
       return labels.size();

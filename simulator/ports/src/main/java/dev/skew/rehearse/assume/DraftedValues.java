@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * The values that a draft wrote without evidence, as {@code draft.assumed} lists them. A value that
  * the user has changed since no longer matches its entry, and so counts as stated.
  *
- * @param texts such as {@code api:redis.timeout=3s}, or {@code timeout=3s} for {@code defaultEdge}
+ * @param texts the texts, such as {@code api:redis.timeout=3s}, or {@code timeout=3s} for {@code
+ *     defaultEdge}
  */
 record DraftedValues(List<String> texts) {
   private static final List<Aspect> OF_DEFAULT_EDGE = List.of(Aspect.TIMEOUT, Aspect.RETRIES);

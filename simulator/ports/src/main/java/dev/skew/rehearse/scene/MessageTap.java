@@ -24,8 +24,8 @@ public final class MessageTap implements TraceListener {
   /**
    * A delivered message.
    *
-   * @param channel such as {@code raft-append}
-   * @param kind such as {@code append-entries}
+   * @param channel the channel, such as {@code raft-append}
+   * @param kind the kind, such as {@code append-entries}
    */
   public record Delivery(
       NodeId from, NodeId to, String channel, String kind, long sentNanos, long arrivedNanos) {
@@ -46,7 +46,7 @@ public final class MessageTap implements TraceListener {
    * A dropped message.
    *
    * @param atNanos when it was dropped
-   * @param reason such as {@code partitioned}
+   * @param reason the reason, such as {@code partitioned}
    */
   public record Loss(
       NodeId from, NodeId to, String channel, String kind, long atNanos, String reason) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of a machine and its process, as an operator would see it.
  *
- * @param role such as {@code etcd}
+ * @param role the role, such as {@code etcd}
  * @param status {@code running}, {@code paused}, {@code booting}, {@code down}, or {@code off} if
  *     powered off; see also {@link #asMonitored}
  * @param version the software version, without the leading v
@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param queueNanos how long new work waits for the CPU
  * @param isCordoned whether load balancers skip it
  * @param consensus null unless a Raft member is running
- * @param replicationRole such as {@code primary}; empty unless a replicated database is running
+ * @param replicationRole the replication role, such as {@code primary}; empty unless a replicated
+ *     database is running
  * @param missingPeers peers that it considers down
  * @param quarantined peers that it knows to be quarantined
  */

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * A component of a scenario that a fault can hit.
  *
- * @param kind such as {@code service} or {@code workload}
+ * @param kind the kind, such as {@code service} or {@code workload}
  * @param component the name with which the responder of a drill blames it
  * @param values the variables for the texts of a catalog, which {@link Targets} lists
  * @param routine a command that changes the component harmlessly; empty for none

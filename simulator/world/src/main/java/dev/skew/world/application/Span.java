@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * What a process reports about a request that it served, or a call that it made. With sampled
  * traffic, it stands for several requests that fared alike.
  *
- * @param endpoint such as {@code GET /items}; only the method if the path is unknown
+ * @param endpoint the endpoint, such as {@code GET /items}; only the method if the path is unknown
  * @param peer the caller's node for a received request; otherwise the service or store that is
  *     called
  * @param endNanos the end, in virtual time

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves a selector to nodes, drawing randomly where it leaves a choice. */
 final class NodeSampler {
@@ -102,8 +103,7 @@ final class NodeSampler {
     return pool;
   }
 
-  private static void rejectUnknown(
-      String kind, @org.jspecify.annotations.Nullable String name, List<String> known) {
+  private static void rejectUnknown(String kind, @Nullable String name, List<String> known) {
     if (name != null && !known.contains(name)) {
       throw new SelectionRefusedException(Refusal.unknown(kind, name, known));
     }

@@ -17,7 +17,7 @@ public record PeerStatus(
   /**
    * A member's view of its group.
    *
-   * @param role such as {@code follower}
+   * @param role the role, such as {@code follower}
    * @param leader null if it knows none
    * @param voters the members whose majority decides; empty if it does not report them
    */

@@ -3,7 +3,7 @@ package dev.skew.world.topology;
 /**
  * A location; the scenario sets the link quality for each pair of regions.
  *
- * @param name such as {@code eu-west}
+ * @param name the name, such as {@code eu-west}
  */
 public record Region(String name) implements Comparable<Region> {
 

@@ -7,7 +7,7 @@ import java.util.Optional;
 /**
  * A new setting for a value of a Helm chart.
  *
- * @param name such as {@code alerts.lagSeconds}
+ * @param name the name, such as {@code alerts.lagSeconds}
  * @param file the values of the chart
  * @param line empty if the file lacks the value, and the template gives a default
  * @param sharedWith the other places that use it, as {@code file:line}

@@ -133,7 +133,7 @@ public record Tuning(
   /**
    * The result for an independent group of rules, over the faults that are relevant to it.
    *
-   * @param name such as a namespace; empty for the rules that select none
+   * @param name the name, such as a namespace; empty for the rules that select none
    * @param rules its own, and those that belong to every group
    * @param confirmed the scores without the rules whose bindings are assumed
    * @param additions built-in rules for faults that it usually misses

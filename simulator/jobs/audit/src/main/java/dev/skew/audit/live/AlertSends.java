@@ -10,7 +10,7 @@ import java.util.Optional;
 /**
  * What a server's own metrics say about the requests with which it sends alerts.
  *
- * @param failures one for each of its active Alertmanagers that has any
+ * @param failures the failures, one for each of its active Alertmanagers that has any
  */
 public record AlertSends(int alertmanagerCount, List<Failure> failures) {
   private static final String LABEL = "alertmanager";

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Whether an alert that fires reaches a receiver with an integration.
  *
  * @param router the tree that routes it, if that is known
- * @param variants one for each label set with which the alert can enter that tree
+ * @param variants the variants, one for each label set with which the alert can enter that tree
  * @param droppedAt the step of alert relabeling that drops all of them
  */
 public record Delivery(

@@ -35,7 +35,7 @@ public record Question(
    *
    * @param title the expression that has these values
    * @param series its labels, in braces
-   * @param values one for each step; null where there is none
+   * @param values the values, one for each step; null where there is none
    * @param threshold null if the rule tests a state, whose value is 1 while it is true
    */
   public record Example(

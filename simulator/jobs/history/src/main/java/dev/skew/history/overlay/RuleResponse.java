@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * How a rule responds to the largest fault that it watches for, on the recorded traffic.
  *
- * @param fault such as "a total outage"
+ * @param fault the fault, such as "a total outage"
  * @param firedShare the share of the start times that were tried, from 0 to 1
  * @param medianSeconds the time from the start of the fault until the rule fires; NaN if it never
  *     did

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * @param result the label of a {@link ReplayCheck.Result}
  * @param assumptions the unconfirmed ones on which the result rests
- * @param bases one for each row, and then those of the compared series
+ * @param bases the bases, one for each row, and then those of the compared series
  * @param steps the steps of the scenario, and the rows that none of them covers
  * @param timing the label of the result for the times of the steps
  */

@@ -20,7 +20,7 @@ import java.util.Optional;
  * A timeline beside a run of the user's scenario or recording.
  *
  * @param check empty if neither a step nor the impact can be checked
- * @param bases one for each row of the check
+ * @param bases the bases, one for each row of the check
  * @param caveats what was not checked or tested, and pages that were not delivered
  * @param recording present if the run comes from a recording
  */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param end holds if the impact ends before the intervention
  * @param intervention the virtual second at which the scenario first ends a fault or acts during
  *     the impact; null if it never does
- * @param series one for each quantity of the metrics
+ * @param series the series, one for each quantity of the metrics
  */
 public record ReplayBasis(
     FactBasis start,

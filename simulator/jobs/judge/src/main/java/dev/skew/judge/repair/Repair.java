@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * A version of an alert with some of the corrections that its kind of rule often needs.
  *
- * @param reasons one for each correction
+ * @param reasons the reasons, one for each correction
  */
 public record Repair(Expr expression, long forMillis, List<String> reasons) {
 

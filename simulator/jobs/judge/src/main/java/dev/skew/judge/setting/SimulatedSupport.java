@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * What simulated runs show in favor of a setting.
  *
- * @param delays one for each fault that the rule is responsible for and the setting usually detects
+ * @param delays the delays, one for each fault that the rule is responsible for and the setting
+ *     usually detects
  * @param hasMargin whether benign events show that the setting keeps its {@link Margin}
  */
 public record SimulatedSupport(List<Delay> delays, boolean hasMargin) implements Support {

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /**
  * Which failures of a system hurt its users, and what they page under one set of rules.
  *
- * @param results one for each planned fault. Every count, table and gate derives from this list
+ * @param results the results, one for each planned fault. Every count, table and gate derives from
+ *     this list
  * @param unplanned the number of other faults of the catalogs that apply to the system
  * @param untested the alerts that may page, but that the runs could not evaluate
  * @param healthy the requests of a run without a fault

@@ -62,7 +62,7 @@ public record FailureReader(
   /**
    * The result of a fault that ran.
    *
-   * @param runs one for each seed
+   * @param runs the runs, one for each seed
    * @param alike the faults that it stands for
    */
   public FaultResult read(ApplicableFault fault, List<FaultRun> runs, List<ApplicableFault> alike) {

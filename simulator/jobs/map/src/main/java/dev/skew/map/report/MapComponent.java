@@ -18,8 +18,8 @@ import java.util.Optional;
  *
  * @param failures the failures that ran on it, the worst findings first
  * @param like the equivalent components on which some of its faults ran instead
- * @param findings one for each of its planned faults that was not skipped, from the worst to the
- *     best
+ * @param findings the findings, one for each of its planned faults that was not skipped, from the
+ *     worst to the best
  */
 public record MapComponent(
     String name, String kind, List<Failure> failures, List<String> like, List<Finding> findings) {

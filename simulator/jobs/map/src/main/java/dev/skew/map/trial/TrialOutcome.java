@@ -47,7 +47,7 @@ public record TrialOutcome(
    * The runs of a fault with other settings.
    *
    * @param changes the changed settings that had an effect
-   * @param outcomes one for each seed that ran
+   * @param outcomes the outcomes, one for each seed that ran
    */
   public record Rerun(List<Alternative> changes, List<TrialOutcome> outcomes) {
     public String clauses() {

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 /**
  * A Grafana that is provisioned with alert rules.
  *
- * @param servers one for each data source that its rules query
+ * @param servers the servers, one for each data source that its rules query
  */
 public record Grafana(
     Origin origin, List<PrometheusServer> servers, List<ProvisioningDefect> defects) {

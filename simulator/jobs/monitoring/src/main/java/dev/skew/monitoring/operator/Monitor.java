@@ -16,7 +16,7 @@ import java.util.Optional;
  * A ServiceMonitor, PodMonitor, Probe or ScrapeConfig, as one server would run it.
  *
  * @param selected the Services or workloads of the repository that it can select
- * @param jobs one for each endpoint
+ * @param jobs the jobs, one for each endpoint
  * @param misses why some of the jobs find no target
  * @param isSelected whether the server selects it; the server can still reject it
  */

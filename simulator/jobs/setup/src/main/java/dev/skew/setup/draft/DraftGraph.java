@@ -46,7 +46,8 @@ public record DraftGraph(List<Part> parts, List<Edge> edges) {
    * A call, a route of an ingress, or the delivery of a queue's messages.
    *
    * @param share the fraction of the caller's requests that make it
-   * @param evidence such as the name of a variable; for a corrected call, its whole citation
+   * @param evidence the evidence, such as the name of a variable; for a corrected call, its whole
+   *     citation
    * @param isCorrected whether the user has stated it
    * @param answers the settings of this call that the user has stated
    */

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a learner is in a lesson. Field names are part of the journal format.
  *
- * @param starts one for each step so far; the last is that of the current step
+ * @param starts the starts, one for each step so far; the last is that of the current step
  * @param lineNanos when the current step's shell line was typed; null until then
  * @param answer the accepted answer to the current step; empty until then
  * @param rewinds how often the learner has gone back

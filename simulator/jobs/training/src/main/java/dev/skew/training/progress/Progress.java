@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A trainee's progress. Select a course with {@link #in} before asking for results.
  *
- * @param results one for each attempted drill, ordered by latest attempt
+ * @param results the results, one for each attempted drill, ordered by latest attempt
  * @param history all attempts, oldest first. Only this list has practice.
  */
 public record Progress(

@@ -19,7 +19,7 @@ public record Word(List<Part> parts, String source) {
    * {@code $name} or <code>${name[index] operator arguments}</code>.
    *
    * @param prefix {@code #} for the length, {@code !} for indirection or keys, or empty
-   * @param operator such as {@code :-} or {@code ##}; empty for none
+   * @param operator the operator, such as {@code :-} or {@code ##}; empty for none
    */
   public record Parameter(
       String prefix,

@@ -2,6 +2,7 @@ package dev.skew.rehearse.shell.text;
 
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Options;
+import dev.skew.rehearse.shell.RelationalOperator;
 import dev.skew.rehearse.shell.ToolSpec;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -98,17 +99,8 @@ final class Bc {
       return left;
     }
     String operator = tokens.remove();
-    int order = left.compareTo(sum());
-    String outcome = symbolOf(order);
-    boolean holds = operator.equals("!=") ? order != 0 : operator.contains(outcome);
+    boolean holds = RelationalOperator.holds(operator, left.compareTo(sum()));
     return holds ? BigDecimal.ONE : BigDecimal.ZERO;
-  }
-
-  private static String symbolOf(int order) {
-    if (order == 0) {
-      return "=";
-    }
-    return order < 0 ? "<" : ">";
   }
 
   private BigDecimal sum() {

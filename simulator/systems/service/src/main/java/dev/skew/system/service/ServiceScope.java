@@ -226,7 +226,7 @@ record ServiceScope(ServiceGraph graph, Model model, boolean knowsAllNames) {
   }
 
   /**
-   * @param noun such as "a cache"
+   * @param noun the noun, such as "a cache"
    */
   Optional<Reason> checkKind(String service, Predicate<Kind> kind, String noun) {
     if (kind.test(kindOf(service))) {

@@ -11,8 +11,8 @@ import java.util.function.Function;
 /**
  * The syntax of a command, and its conversion to and from a fault.
  *
- * @param group such as {@code network}; empty for a command without subcommands
- * @param name such as {@code partition}
+ * @param group the group, such as {@code network}; empty for a command without subcommands
+ * @param name the name, such as {@code partition}
  * @param nodes whether it selects nodes
  * @param who the flag that selects them
  * @param filtered whether it accepts {@code --role}, {@code --region} and {@code --require}

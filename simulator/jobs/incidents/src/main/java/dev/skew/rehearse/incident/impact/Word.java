@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
  * A word, a quantity or a punctuation mark.
  *
  * @param text the text, in lower case
- * @param type such as {@code HOST}, as {@code phrases.txt} lists them; empty for a plain word
+ * @param type the type, such as {@code HOST}, as {@code phrases.txt} lists them; empty for a plain
+ *     word
  * @param index its place in the sentence, in characters
  */
 record Word(String text, String type, int index) implements PhraseMatcher.Token {

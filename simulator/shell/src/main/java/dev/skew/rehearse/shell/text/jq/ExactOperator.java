@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.LongNode;
+import dev.skew.rehearse.shell.RelationalOperator;
 import dev.skew.rehearse.shell.text.Budget;
 import java.math.BigInteger;
 import java.util.Comparator;
@@ -51,9 +52,7 @@ record ExactOperator(BinaryOperator inner) implements BinaryOperator {
     String image = image();
     if (image.matches("[<>]=?|[=!]=")) {
       meter.budget().scan(Math.min(meter.size(left), meter.size(right)));
-      int order = ORDER.compare(left, right);
-      String outcome = symbolOf(order);
-      return BooleanNode.valueOf(image.equals("!=") ? order != 0 : image.contains(outcome));
+      return BooleanNode.valueOf(RelationalOperator.holds(image, ORDER.compare(left, right)));
     }
     if (left.isIntegralNumber() && right.isIntegralNumber()) {
       BigInteger a = left.bigIntegerValue();
@@ -73,13 +72,6 @@ record ExactOperator(BinaryOperator inner) implements BinaryOperator {
       meter.budget().scan(meter.size(left) + meter.size(right));
     }
     return inner.apply(mapper, left, right);
-  }
-
-  private static String symbolOf(int order) {
-    if (order == 0) {
-      return "=";
-    }
-    return order < 0 ? "<" : ">";
   }
 
   @Override

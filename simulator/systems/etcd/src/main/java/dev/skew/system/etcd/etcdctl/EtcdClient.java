@@ -33,9 +33,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One invocation of etcdctl, with its connections and client library log messages.
  *
- * @param command such as {@code member add}
+ * @param command the command, such as {@code member add}
  * @param operands the operands after the command name
- * @param endpoints such as {@code http://etcd-0:2379}
+ * @param endpoints the endpoints, such as {@code http://etcd-0:2379}
  * @param timeout the timeout per request
  */
 record EtcdClient(

@@ -36,7 +36,7 @@ final class FailedCalls {
   /**
    * Counts a failed call and then returns the output, even if the user may not change the run.
    *
-   * @param command such as {@code member add}
+   * @param command the command, such as {@code member add}
    */
   static Turn count(EtcdServer member, String command, String error, Duration took, Turn answer) {
     EtcdRpc method = METHODS.get(command);

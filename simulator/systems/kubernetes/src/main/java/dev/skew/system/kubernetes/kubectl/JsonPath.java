@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes.kubectl;
 
+import dev.skew.rehearse.shell.RelationalOperator;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -185,14 +186,7 @@ final class JsonPath {
     int order =
         compare(
             Documents.inline(left.get(0)), filter.group("right").replaceAll("^[\"']|[\"']$", ""));
-    return operator.equals("!=") ? order != 0 : operator.contains(symbolOf(order));
-  }
-
-  private static String symbolOf(int order) {
-    if (order == 0) {
-      return "=";
-    }
-    return order < 0 ? "<" : ">";
+    return RelationalOperator.holds(operator, order);
   }
 
   /** Compares integers by value, and anything else as text. */

@@ -132,7 +132,7 @@ record ManifestSource(String file, YamlValue document, List<Object> path, Object
   }
 
   /**
-   * @param doing such as {@code creating}
+   * @param doing the action, such as {@code creating}
    */
   String refusal(String doing, ApiException cause) {
     return cause.reason() == StatusReason.Invalid

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  *
  * @param namespace empty for all namespaces, or for a kind that has none
  * @param name empty for a collection
- * @param subresource such as {@code scale}; empty for the object itself
+ * @param subresource the subresource, such as {@code scale}; empty for the object itself
  */
 record Target(Kind kind, String namespace, String name, String subresource, Conversion conversion) {
 
