@@ -53,7 +53,7 @@ public record ThresholdChart(
   /** The period of an incident that concerns the rule. Its title may be empty. */
   public record Shade(long fromMillis, long toMillis, String title) {}
 
-  /** A cell of the grid, as indexes of {@code thresholds} and {@code forSeconds}. */
+  /** A cell of the grid, as the indexes of its row and its column. */
   public record Position(int threshold, int duration) {}
 
   /**
