@@ -58,10 +58,12 @@ public final class DraftJob {
   /**
    * Reads the sources, drafts the system, and updates the project if the request has one.
    *
+   * <p>Nothing has been written if it throws.
+   *
    * @param runner runs the draft until its fault, to see whether it is healthy
-   * @throws BadInputException if there is no draft, in which case nothing has been written
-   * @throws BadFileException likewise, for invalid rules or routing in a file that the user named
-   * @throws HistoryException likewise, if a server gives no usable metrics
+   * @throws BadInputException if there is no draft
+   * @throws BadFileException for invalid rules or routing in a file that the user named
+   * @throws HistoryException if a server gives no usable metrics
    */
   public static DraftReport run(DraftRequest request, SimulationRunner runner)
       throws BadFileException {
