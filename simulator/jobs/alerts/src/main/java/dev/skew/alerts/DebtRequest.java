@@ -1,9 +1,9 @@
 package dev.skew.alerts;
 
 import dev.skew.alerts.ledger.Decision;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
 import java.nio.file.Path;
@@ -43,12 +43,8 @@ public record DebtRequest(
    */
   public static DebtRequest of(
       Decision decision, ScenarioFile workload, long firstSeed, long lastSeed, OptionStyle style) {
-    String text;
-    try {
-      text = decision.applyTo(workload.file().toString(), workload.text());
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    String text =
+        FileParser.parseInput(() -> decision.applyTo(workload.file().toString(), workload.text()));
     String name = workload.file() + " with the decision";
     Scenario changed = ScenarioFile.parse(name, text, workload.scenario().model());
     return new DebtRequest(

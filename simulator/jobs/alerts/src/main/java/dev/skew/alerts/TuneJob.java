@@ -13,7 +13,6 @@ import dev.skew.history.load.HistoryReader;
 import dev.skew.history.load.HistoryRequest;
 import dev.skew.history.overlay.Overlays;
 import dev.skew.history.threshold.SearchPolicy;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.plan.TuningSetup;
@@ -36,6 +35,7 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.JobContext;
 import dev.skew.runs.job.JobObserver;
@@ -229,11 +229,8 @@ public final class TuneJob {
   }
 
   private RuleSet ruleSet(RuleFile file, UnsentRules unsent) {
-    try {
-      return RuleSet.of(file, request.effectiveRouting().withUnsent(unsent));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(
+        () -> RuleSet.of(file, request.effectiveRouting().withUnsent(unsent)));
   }
 
   /**

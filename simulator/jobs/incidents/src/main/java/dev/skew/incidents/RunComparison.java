@@ -8,7 +8,6 @@ import dev.skew.incidents.document.Incident;
 import dev.skew.incidents.document.IncidentBuilder;
 import dev.skew.incidents.report.ComparisonReport;
 import dev.skew.incidents.report.RecordingCheck;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.incident.FactBasis;
 import dev.skew.rehearse.incident.ImpactRecorder;
 import dev.skew.rehearse.incident.IncidentComparison;
@@ -35,6 +34,7 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.report.AlertWarnings;
 import dev.skew.runs.result.DisplayText;
 import java.time.Duration;
@@ -88,12 +88,11 @@ final class RunComparison {
     this.team = team;
     this.timeline = subject.content().timeline();
     this.clock = clock(subject);
-    try {
-      this.request =
-          IncidentComparison.request(timeline, subject.run().withScenario(team.scenario()), clock);
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    this.request =
+        FileParser.parseInput(
+            () ->
+                IncidentComparison.request(
+                    timeline, subject.run().withScenario(team.scenario()), clock));
     this.facts = Facts.read(subject);
   }
 

@@ -5,8 +5,8 @@ import dev.skew.history.load.HistoryRequest;
 import dev.skew.history.load.HistorySource;
 import dev.skew.history.load.IncidentLines;
 import dev.skew.incidents.source.IncidentTimes;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.job.OptionStyle;
 import dev.skew.runs.job.RunCache;
@@ -155,12 +155,8 @@ final class HistoryOptions {
       String text = InputFiles.text(excludeFile, "a list of incidents");
       IncidentLines.of(excludeFile.toString(), text).forEach(times::addLine);
     }
-    try {
-      for (Path each : incidentFiles) {
-        times.addFiles(TimelineFiles.read(List.of(each), null));
-      }
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
+    for (Path each : incidentFiles) {
+      times.addFiles(FileParser.parseInput(() -> TimelineFiles.read(List.of(each), null)));
     }
     return times.incidents();
   }

@@ -9,6 +9,7 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleSource;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -95,11 +96,8 @@ record RuleOutput(RuleFiles rules, Path target, Map<Path, Path> files) {
   }
 
   private static String withChanges(ChartValues chart, String text, FinishedTuning tuning) {
-    try {
-      return ChartValues.read(chart.path(), text).with(tuning.changedValues(chart)).text();
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(
+        () -> ChartValues.read(chart.path(), text).with(tuning.changedValues(chart)).text());
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.skew.serve.http.routing;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.runs.input.FileParser;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -83,11 +84,6 @@ public final class HttpProblem extends RuntimeException {
     } catch (IllegalArgumentException e) {
       throw badRequest(e);
     }
-  }
-
-  /** Parses a file that a request contains. */
-  public interface FileParser<T> {
-    T parse() throws BadFileException;
   }
 
   /** Reads the file in a field, and responds with 400 and all its problems if it is invalid. */

@@ -2,14 +2,13 @@ package dev.skew.alerts.reproduce;
 
 import dev.skew.alerts.report.TuneReport;
 import dev.skew.alerts.tuning.Tuning;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.map.trial.TuningTrial;
 import dev.skew.observe.exposition.OpenMetricsDump;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.file.OutputFile;
-import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -67,11 +66,8 @@ public record MistakeExport(String name, String description, TuningTrial trial) 
     if (profile.isEmpty()) {
       return mistake.trial();
     }
-    try {
-      return mistake.trial().withProfile(MonitoringProfile.read("profile.yml", profile.get()));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(
+        () -> mistake.trial().withProfile(MonitoringProfile.read("profile.yml", profile.get())));
   }
 
   public String testFile() {

@@ -3,13 +3,13 @@ package dev.skew.history.review;
 import dev.skew.history.episode.Answer;
 import dev.skew.history.episode.DailyWindow;
 import dev.skew.history.episode.Mark;
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -56,11 +56,7 @@ public final class AnswerReader {
     if (text.isBlank()) {
       return List.of();
     }
-    try {
-      return YamlValue.parse(name, text, KIND, AnswerReader::answersIn);
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(() -> YamlValue.parse(name, text, KIND, AnswerReader::answersIn));
   }
 
   private static List<Answer> answersIn(YamlValue root) {

@@ -4,7 +4,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.template.ChartValues;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.InputFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,11 +60,7 @@ record NamedChart(List<ChartTemplate> templates, List<String> notes, Set<Path> f
   }
 
   private static ChartValues valuesIn(Path file) {
-    try {
-      return ChartValues.read(file, InputFiles.ruleText(file));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(() -> ChartValues.read(file, InputFiles.ruleText(file)));
   }
 
   private void add(

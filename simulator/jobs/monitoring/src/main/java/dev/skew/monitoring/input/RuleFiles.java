@@ -1,6 +1,5 @@
 package dev.skew.monitoring.input;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.PlainRules;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
@@ -13,7 +12,7 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.file.OutputFile;
-import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.InputMessages;
 import java.nio.file.FileSystems;
@@ -124,11 +123,7 @@ public record RuleFiles(
   }
 
   public static Routing routing(SourceText file) {
-    try {
-      return FoundRouting.read(file.name(), file.text());
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(() -> FoundRouting.read(file.name(), file.text()));
   }
 
   /**

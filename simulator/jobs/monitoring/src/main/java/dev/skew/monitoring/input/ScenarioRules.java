@@ -1,6 +1,5 @@
 package dev.skew.monitoring.input;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding;
@@ -15,6 +14,7 @@ import dev.skew.rehearse.tune.rule.Lookback;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.InputMessages;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,11 +75,8 @@ public final class ScenarioRules {
   }
 
   public static RuleFile parse(SourceText file, Scenario scenario) {
-    try {
-      return RuleFile.read(file.name(), file.text(), scenario.monitoring().dialect());
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(
+        () -> RuleFile.read(file.name(), file.text(), scenario.monitoring().dialect()));
   }
 
   public static RuleFiles requireUsable(RuleFiles files) {

@@ -1,6 +1,5 @@
 package dev.skew.runs.input;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.YamlTree;
 import dev.skew.rehearse.catalog.EntryKind;
@@ -129,11 +128,9 @@ public final class InputFiles {
 
   /** Reads a monitoring profile from a file or by its built-in name. */
   public static MonitoringProfile profile(Path file) {
-    try {
-      return MonitoringProfile.read(
-          file.toString(), text(file, EntryKind.PROFILE, "a monitoring profile"));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(
+        () ->
+            MonitoringProfile.read(
+                file.toString(), text(file, EntryKind.PROFILE, "a monitoring profile")));
   }
 }

@@ -1,6 +1,5 @@
 package dev.skew.runs.input;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.catalog.EntryKind;
 import dev.skew.rehearse.compose.ScenarioSections;
 import dev.skew.rehearse.scenario.Model;
@@ -26,11 +25,8 @@ public record ScenarioFile(Path file, String text, Scenario scenario) {
 
   /** The scenario with the text of its own profile, so that adopted names can be added to it. */
   public Scenario asSystem() {
-    try {
-      return new ScenarioSections(file.toString(), text, scenario).asSystem();
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(
+        () -> new ScenarioSections(file.toString(), text, scenario).asSystem());
   }
 
   /** Parses a scenario. A model that is not null overrides the file's own. */

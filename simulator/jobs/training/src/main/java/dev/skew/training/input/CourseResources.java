@@ -1,11 +1,10 @@
 package dev.skew.training.input;
 
-import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.input.FileKind;
 import dev.skew.rehearse.runbook.TeamRunbooks;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.shell.interpreter.Shell;
-import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.InputFiles;
 import dev.skew.training.course.GrafanaDashboard;
 import java.nio.file.Path;
@@ -27,19 +26,14 @@ final class CourseResources {
   }
 
   static SourceText runbook(Path file, String name) {
-    try {
-      SourceText source = new SourceText(name, InputFiles.text(file, "a runbook"));
-      return TeamRunbooks.validate(file.toString(), source, Shell::validate);
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    SourceText source = new SourceText(name, InputFiles.text(file, "a runbook"));
+    return FileParser.parseInput(
+        () -> TeamRunbooks.validate(file.toString(), source, Shell::validate));
   }
 
   static SourceText dashboard(Path file, String name) {
-    try {
-      return GrafanaDashboard.read(file.toString(), new SourceText(name, InputFiles.anyText(file)));
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(
+        () ->
+            GrafanaDashboard.read(file.toString(), new SourceText(name, InputFiles.anyText(file))));
   }
 }

@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.BuiltIns;
+import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.InputMessages;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.training.course.Assignment;
@@ -106,12 +107,10 @@ public record IncidentSource(
   public Assignment assign(String text, long seed) {
     String leveled = CourseLayout.withFirstLevel(text);
     Scenario drill = ScenarioFile.parse(input.file().toString(), leveled, input.scenario().model());
-    try {
-      return new Assignment(
-          CourseDrill.of(overrides.applyHistoryTo(drill), leveled, files, ""), seed);
-    } catch (BadFileException e) {
-      throw new BadInputException(e.problems());
-    }
+    return FileParser.parseInput(
+        () ->
+            new Assignment(
+                CourseDrill.of(overrides.applyHistoryTo(drill), leveled, files, ""), seed));
   }
 
   /** Writes a drill and its reference responder. */
