@@ -100,7 +100,7 @@ public final class TelemetryMeters {
     return nowNanos -> hasOwnPager() ? listener.alarms() : audit(nowNanos).alarms();
   }
 
-  /** The same for the alerts that read one of some metrics. */
+  /** Requests monitoring, and returns the pages of the alerts that read one of some metrics. */
   public LongFunction<List<Alarm>> pagesOn(List<String> metrics) {
     needsMonitoring = true;
     return nowNanos -> audit(nowNanos).alarmsOn(metrics);
