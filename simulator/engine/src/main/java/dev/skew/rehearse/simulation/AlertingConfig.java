@@ -45,7 +45,15 @@ public record AlertingConfig(
    * A copy with the rules as a monitoring system evaluates them, which adapts the built-in ones.
    */
   public AlertingConfig evaluatedBy(RunListener monitoring) {
-    return new AlertingConfig(monitoring.ruleGroups(), skipped, routing, ignored);
+    return withRules(monitoring.ruleGroups());
+  }
+
+  public AlertingConfig withRules(List<RuleGroup> other) {
+    return new AlertingConfig(other, skipped, routing, ignored);
+  }
+
+  public AlertingConfig withRouting(Routing other) {
+    return new AlertingConfig(rules, skipped, Optional.of(other), ignored);
   }
 
   /** The user's routing, or else the scenario's default, which honors the pages of its drill. */

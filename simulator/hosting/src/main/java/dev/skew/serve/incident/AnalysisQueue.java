@@ -1,7 +1,7 @@
 package dev.skew.serve.incident;
 
 import dev.skew.incidents.analysis.Work;
-import dev.skew.incidents.document.Documents;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
@@ -130,7 +130,7 @@ final class AnalysisQueue {
         finish(
             isStopped
                 ? new Result(IncidentStore.FAILED, INTERRUPTED)
-                : new Result(IncidentStore.DONE, Documents.write(work.run(this))));
+                : new Result(IncidentStore.DONE, JsonText.of(work.run(this))));
       } catch (IncidentException
           | BadInputException
           | SandboxException

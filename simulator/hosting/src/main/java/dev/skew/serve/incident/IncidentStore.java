@@ -50,8 +50,7 @@ record IncidentStore(Database database, Clock clock) {
   /** The newest first. */
   List<Summary> list() {
     String sql = "SELECT id, name, created_millis FROM incident ORDER BY created_millis DESC, id";
-    return database.withConnection(
-        connection -> Database.query(connection, sql, IncidentStore::summary));
+    return database.all(sql, IncidentStore::summary);
   }
 
   private static Summary summary(ResultSet row) throws SQLException {

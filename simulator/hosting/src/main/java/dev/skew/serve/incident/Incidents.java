@@ -106,15 +106,15 @@ public final class Incidents {
       String description = builder.parser().apply(each.scenarioText()).description();
       builtIn.add(new BuiltIn(each.name(), description.split("\\.\\s", 2)[0]));
     }
-    return Documents.write(new Listing(store.list(), builtIn));
+    return JsonText.of(new Listing(store.list(), builtIn));
   }
 
   public Created create(IncidentSource source) {
     String id = UUID.randomUUID().toString().replace("-", "").substring(0, 10);
     Revised first = revisions.first(id, source);
     IncidentDocument document = first.document();
-    Input input = new Input(1, Documents.write(source), Documents.write(first.edits()));
-    String json = Documents.write(document);
+    Input input = new Input(1, JsonText.of(source), JsonText.of(first.edits()));
+    String json = JsonText.of(document);
     if (!store.create(id, document.name(), input, json, maxIncidents)) {
       throw new IncidentException(
           Kind.CONFLICT,
@@ -124,7 +124,7 @@ public final class Incidents {
   }
 
   public String get(String id) {
-    return Documents.write(document(id));
+    return JsonText.of(document(id));
   }
 
   private IncidentDocument document(String id) {
@@ -186,14 +186,14 @@ public final class Incidents {
    * sandbox cannot infer without the record.
    */
   public String playback(String id) {
-    return Documents.write(Map.of("scenario", DrillScenarios.ofPlayback(incident(id))));
+    return JsonText.of(Map.of("scenario", DrillScenarios.ofPlayback(incident(id))));
   }
 
   /** The edits refer to the stored rows. Fails unless those are still the latest revision. */
   private String edit(Stored stored, Edits after) {
     Revised next = revisions.next(stored.source, document(stored.id), stored.edits, after);
-    String json = Documents.write(next.document());
-    if (!store.revise(stored.id, stored.revision + 1, Documents.write(next.edits()), json)) {
+    String json = JsonText.of(next.document());
+    if (!store.revise(stored.id, stored.revision + 1, JsonText.of(next.edits()), json)) {
       throw new IncidentException(Kind.CONFLICT, "the incident changed meanwhile; try again");
     }
     return json;
@@ -276,7 +276,7 @@ public final class Incidents {
   public String suggestItems(String id) {
     Answers answers =
         revisions.runAtOnce(new Subject.Existing(incident(id)), Questions.SUGGESTIONS).answers();
-    return Documents.write(
+    return JsonText.of(
         new TreeMap<>(
             Map.of(
                 "items",
@@ -335,9 +335,9 @@ public final class Incidents {
     int revision = revision(id);
     IncidentStore.Analysis found = queue.find(id, kind).orElse(null);
     if (found == null) {
-      return Documents.write(new Status("none", 0, false, "", null));
+      return JsonText.of(new Status("none", 0, false, "", null));
     }
-    return Documents.write(
+    return JsonText.of(
         new Status(
             found.state(),
             found.percent(),
@@ -378,7 +378,7 @@ public final class Incidents {
           result(document, AnalysisKind.REPLAY, IncidentReplay.class).map(IncidentReplay::check);
       text = DrillScenarios.of(document, stored(id).edits, check.map(Check::summary));
     }
-    return Documents.write(Map.of("scenario", text));
+    return JsonText.of(Map.of("scenario", text));
   }
 
   private static String whyNoDrill(IncidentDocument document) {

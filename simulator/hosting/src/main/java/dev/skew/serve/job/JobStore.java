@@ -1,5 +1,6 @@
 package dev.skew.serve.job;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.serve.journal.Database;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -18,18 +19,12 @@ record JobStore(Database database, Clock clock) {
   /** SQLite has one writer, so a long transaction would make sandbox commands time out. */
   private static final int ROWS_PER_TRANSACTION = 500;
 
-  /** The parts of a result. Their keys are stored and must not change. */
-  enum Resource {
-    STATUS("status"),
-    SCENARIO("scenario"),
-    RUNS("runs"),
-    LEDGER("ledger");
-
-    private final String key;
-
-    Resource(String key) {
-      this.key = key;
-    }
+  /** The parts of a result. Their labels are stored and must not change. */
+  enum Resource implements Keyword {
+    STATUS,
+    SCENARIO,
+    RUNS,
+    LEDGER
   }
 
   /** A document, or one run of a sweep. */
@@ -78,7 +73,7 @@ record JobStore(Database database, Clock clock) {
                   "INSERT INTO job_result VALUES (?, ?, ?, ?, ?) ON CONFLICT DO NOTHING")) {
             for (int i = from; i < to; i++) {
               Row row = rows.get(i);
-              Database.bind(sql, job, row.resource().key, i, row.failed(), row.body());
+              Database.bind(sql, job, row.resource().label(), i, row.failed(), row.body());
               sql.addBatch();
             }
             int[] inserted = sql.executeBatch();
@@ -113,7 +108,7 @@ record JobStore(Database database, Clock clock) {
             statement,
             row -> row.getString(1),
             job,
-            query.resource().key,
+            query.resource().label(),
             query.failedOnly(),
             query.limit(),
             query.offset()));

@@ -58,16 +58,13 @@ record OrderStore(Database database) {
         "SELECT name, owner, %1$s FROM job WHERE NOT finished AND updated_millis >= ? AND %1$s > 0 AND %1$s = 0 ORDER BY updated_millis"
             .formatted(ROW_COUNT);
     long cutoffMillis = Instant.now().minus(JobStore.RETENTION).toEpochMilli();
-    return database.withConnection(
-        connection ->
-            Database.query(
-                connection,
-                statement,
-                row -> new Unfinished(row.getString(1), row.getString(2), row.getInt(3)),
-                TAKEOVER,
-                cutoffMillis,
-                ORDER,
-                OBSTACLE));
+    return database.all(
+        statement,
+        row -> new Unfinished(row.getString(1), row.getString(2), row.getInt(3)),
+        TAKEOVER,
+        cutoffMillis,
+        ORDER,
+        OBSTACLE);
   }
 
   /** Changes the owner of a job. Of the servers that try, at most one succeeds. */

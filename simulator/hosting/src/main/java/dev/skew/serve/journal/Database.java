@@ -47,8 +47,11 @@ public record Database(JournalSettings journal) {
   }
 
   public <T> Optional<T> first(String statement, SqlFunction<ResultSet, T> row, Object... values) {
-    return withConnection(connection -> query(connection, statement, row, values)).stream()
-        .findFirst();
+    return all(statement, row, values).stream().findFirst();
+  }
+
+  public <T> List<T> all(String statement, SqlFunction<ResultSet, T> row, Object... values) {
+    return withConnection(connection -> query(connection, statement, row, values));
   }
 
   public static <T> List<T> query(

@@ -70,7 +70,7 @@ record ActivityRecorder(RunLoader loader, SandboxEffects effects, ActorSystem<?>
         return effects.reject(request.replyTo(), Kind.CONFLICT, refusal.get());
       }
     }
-    return store(state, request.change().toEvent(), request.replyTo());
+    return store(state, request.change(), request.replyTo());
   }
 
   /** After a rewind, the next request replays the run from the commands that remain. */

@@ -11,15 +11,8 @@ import java.util.function.Supplier;
  * Runs the simulations of one job side by side while the memory budget has room for them, and
  * otherwise one at a time. A full server therefore slows a job down, but does not fail it.
  */
-public final class ParallelRunner implements SimulationRunner {
-
-  private final SimulationRunner simulation;
-  private final MemoryBudget budget;
-
-  public ParallelRunner(SimulationRunner simulation, MemoryBudget budget) {
-    this.simulation = simulation;
-    this.budget = budget;
-  }
+public record ParallelRunner(SimulationRunner simulation, MemoryBudget budget)
+    implements SimulationRunner {
 
   @Override
   public Report run(RunRequest request, RunListener listener) {

@@ -5,7 +5,7 @@ import dev.skew.observe.pager.Silence;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.rehearse.drill.Claim;
 import dev.skew.rehearse.drill.ClaimReader;
-import dev.skew.rehearse.drill.DrillSyntaxException;
+import dev.skew.rehearse.drill.DrillInputException;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.runbook.Tick;
 import dev.skew.rehearse.scenario.Scenario;
@@ -109,7 +109,7 @@ public record ResponderActivity(
         if (!each.claim().isEmpty()) {
           claims.add(reader.read(each.who(), each.atNanos(), each.claim()));
         }
-      } catch (DrillSyntaxException e) {
+      } catch (DrillInputException e) {
         throw new IllegalStateException("a stored claim is invalid: " + e.getMessage(), e);
       }
     }
@@ -166,9 +166,8 @@ public record ResponderActivity(
           annotations == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(annotations));
     }
 
-    public StoredSilence(
-        String id, List<Matcher> matchers, long fromNanos, long untilNanos, String by, String why) {
-      this(id, matchers, fromNanos, untilNanos, by, why, Map.of());
+    private StoredSilence endedAt(long atNanos) {
+      return new StoredSilence(id, matchers, fromNanos, atNanos, by, why, annotations);
     }
 
     static StoredSilence of(RunSilence silence) {
@@ -233,29 +232,11 @@ public record ResponderActivity(
   }
 
   ResponderActivity withSilenceEnded(String id, long atNanos) {
-    return new ResponderActivity(
-        silences.stream()
-            .map(
-                each ->
-                    each.id().equals(id) && each.untilNanos() > atNanos
-                        ? new StoredSilence(
-                            id,
-                            each.matchers(),
-                            each.fromNanos(),
-                            atNanos,
-                            each.by(),
-                            each.why(),
-                            each.annotations())
-                        : each)
-            .toList(),
-        acknowledged,
-        sayings,
-        ticks,
-        lines,
-        shells,
-        remarks,
-        lesson,
-        team);
+    return silences.stream()
+        .filter(each -> each.id().equals(id) && each.untilNanos() > atNanos)
+        .findFirst()
+        .map(each -> with(each.endedAt(atNanos)))
+        .orElse(this);
   }
 
   ResponderActivity with(String fingerprint, Acknowledgement acknowledgement) {
@@ -266,29 +247,15 @@ public record ResponderActivity(
   }
 
   ResponderActivity with(ClaimOrHint entry) {
+    List<ClaimOrHint> all = append(sayings, entry);
     return new ResponderActivity(
-        silences,
-        acknowledged,
-        append(sayings, entry),
-        ticks,
-        lines,
-        shells,
-        remarks,
-        lesson,
-        team);
+        silences, acknowledged, all, ticks, lines, shells, remarks, lesson, team);
   }
 
   ResponderActivity with(Remark remark) {
+    List<Remark> all = append(remarks, remark);
     return new ResponderActivity(
-        silences,
-        acknowledged,
-        sayings,
-        ticks,
-        lines,
-        shells,
-        append(remarks, remark),
-        lesson,
-        team);
+        silences, acknowledged, sayings, ticks, lines, shells, all, lesson, team);
   }
 
   ResponderActivity with(Tick tick) {

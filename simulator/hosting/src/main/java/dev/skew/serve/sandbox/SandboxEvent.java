@@ -115,10 +115,27 @@ public sealed interface SandboxEvent extends Stored {
   /** A learner went back, which discards everything since the start of that step. */
   record LessonRewound(LessonState state) implements SandboxEvent {}
 
-  /** A message was posted, or tokens were issued or withdrawn; see {@link RoomChange}. */
+  /**
+   * A message was posted, or tokens were issued or withdrawn.
+   *
+   * @param withdrawn the participant whose earlier tokens end; empty for the invitations
+   */
   record RoomChanged(
       @Nullable Message message, StoredRoom.@Nullable Pass pass, @Nullable String withdrawn)
-      implements SandboxEvent {}
+      implements SandboxEvent {
+
+    public static RoomChanged issue(StoredRoom.Pass pass) {
+      return new RoomChanged(null, pass, null);
+    }
+
+    public static RoomChanged replaceWith(StoredRoom.Pass pass) {
+      return new RoomChanged(null, pass, pass.person());
+    }
+
+    public static RoomChanged withdraw(String person) {
+      return new RoomChanged(null, null, person);
+    }
+  }
 
   /** The whole state was stored again, without the data of a person. */
   record Replaced(SandboxState state) implements SandboxEvent {}

@@ -214,7 +214,7 @@ public final class SandboxProtocol {
    *     authorized. A later withdrawal can invalidate the request.
    */
   public record ChangeRoom(
-      RoomChange change,
+      SandboxEvent.RoomChanged change,
       boolean byTrainer,
       int knownWithdrawals,
       ActorRef<StatusReply<ResponderActivity>> replyTo)

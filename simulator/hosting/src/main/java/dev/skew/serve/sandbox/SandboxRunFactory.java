@@ -28,40 +28,26 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 
-/** Creates the runs of sandboxes from their stored state. */
-public final class SandboxRunFactory {
+/**
+ * Creates the runs of sandboxes from their stored state.
+ *
+ * @param clock the wall clock
+ * @param runbooks custom runbooks, in addition to the built-in ones
+ * @param alerts receives the alerts of an advancing sandbox about once a second; must not block
+ * @param onRunEnded receives the ID of a sandbox whose run has ended; must not block
+ */
+public record SandboxRunFactory(
+    Clock clock,
+    List<Runbook> runbooks,
+    AlertSink alerts,
+    Consumer<String> onRunEnded,
+    MemoryBudget budget) {
 
   /** Reserved for simulations, so that they never block HTTP handlers. */
   static final String DISPATCHER = "skew.worlds-dispatcher";
 
-  private final Clock clock;
-  private final MemoryBudget budget;
-  private final List<Runbook> runbooks;
-  private final AlertSink alertSink;
-  private final Consumer<String> onRunEnded;
-
-  /**
-   * @param clock the wall clock
-   * @param runbooks custom runbooks, in addition to the built-in ones
-   * @param alertSink receives the alerts of an advancing sandbox about once a second; must not
-   *     block
-   * @param onRunEnded receives the ID of a sandbox whose run has ended; must not block
-   */
-  public SandboxRunFactory(
-      Clock clock,
-      List<Runbook> runbooks,
-      AlertSink alertSink,
-      Consumer<String> onRunEnded,
-      MemoryBudget budget) {
-    this.budget = budget;
-    this.clock = clock;
-    this.runbooks = List.copyOf(runbooks);
-    this.alertSink = alertSink;
-    this.onRunEnded = onRunEnded;
-  }
-
-  AlertSink alerts() {
-    return alertSink;
+  public SandboxRunFactory {
+    runbooks = List.copyOf(runbooks);
   }
 
   /** Why this server cannot open a stored sandbox. Parses it, and runs nothing. */
@@ -106,10 +92,10 @@ public final class SandboxRunFactory {
         run -> {
           // Opening an old sandbox must not send its alerts again.
           if (run.nowNanos() > state.reachedNanos()) {
-            alertSink.accept(run.firingAlerts(id));
+            alerts.accept(run.firingAlerts(id));
           }
           if (run.isOver()) {
-            alertSink.onReleased(id);
+            alerts.onReleased(id);
           }
           if (run.isOver() && state.score() == null && plan.lesson() == null) {
             onRunEnded.accept(id);
@@ -135,7 +121,7 @@ public final class SandboxRunFactory {
     MonitoringSetup setup = setup(plan, request.scenario());
     SandboxRun run =
         new SandboxRun(
-            request, state.injections(), setup, runbooks(setup), clock.millis(), checkpoints);
+            request, state.injections(), setup, runbooksWith(setup), clock.millis(), checkpoints);
     state.handling().ticks().forEach(run.checklists()::tick);
     state.handling().shells().typed().forEach(run.checklists()::add);
     if (plan.isDrill()) {
@@ -145,7 +131,7 @@ public final class SandboxRunFactory {
   }
 
   /** The sandbox's own runbooks replace the server's by name. */
-  private List<Runbook> runbooks(MonitoringSetup setup) {
+  private List<Runbook> runbooksWith(MonitoringSetup setup) {
     try {
       List<Runbook> own = TeamRunbooks.read(setup.files().runbooks(), setup.alerting().alerts());
       return RunbookPack.standardWith(Stream.concat(runbooks.stream(), own.stream()).toList());

@@ -57,7 +57,7 @@ public record StoredRoom(
    * Whether a withdrawal came between the authorization of a request for a token and its storage.
    * The withdrawn link may be that of the request, and must not yield a valid one.
    */
-  boolean isOvertaken(RoomChange change, int knownWithdrawals) {
+  boolean isOvertaken(SandboxEvent.RoomChanged change, int knownWithdrawals) {
     return change.pass() != null && knownWithdrawals != withdrawals.count();
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import dev.skew.incidents.analysis.Work;
 import dev.skew.incidents.document.Documents;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.simulation.TestScenarios;
 import dev.skew.serve.incident.IncidentStore.Analysis;
 import dev.skew.serve.job.Jobs;
@@ -185,8 +186,7 @@ final class AnalysisQueueIT {
     String id =
         incidents
             .create(
-                Documents.read(
-                    Documents.write(Map.of("metricsFiles", files)), IncidentSource.class))
+                Documents.read(JsonText.of(Map.of("metricsFiles", files)), IncidentSource.class))
             .id();
 
     incidents.fit(id, 1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.incidents.document.Documents;
 import dev.skew.incidents.source.IncidentContent;
+import dev.skew.kernel.text.JsonText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -61,7 +62,7 @@ class IncidentUploadsTest {
   }
 
   private static IncidentContent read(Map<String, ?> request) {
-    return Documents.read(Documents.write(request), IncidentSource.class).read(null);
+    return Documents.read(JsonText.of(request), IncidentSource.class).read(null);
   }
 
   static Map<String, String> sheet(String name, int fromMinute, int millis) {

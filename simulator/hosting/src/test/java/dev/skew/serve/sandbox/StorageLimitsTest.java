@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class StorageLimitsTest {
 
-  private static final StoredSilence SILENCE = new StoredSilence("s", List.of(), 0, 1, "ann", "");
+  private static final StoredSilence SILENCE =
+      new StoredSilence("s", List.of(), 0, 1, "ann", "", Map.of());
   private static final Acknowledgement ACKNOWLEDGMENT = new Acknowledgement(0, "ann");
   private static final ClaimOrHint HINT = new ClaimOrHint("ann", 0, "");
   private static final Tick TICK = new Tick("split-brain", 1, 0);

@@ -27,9 +27,10 @@ class StoredRoomTest {
   @Test
   void aWithdrawalEndsTheTokensOfOnePersonAndOvertakesRequestsForMore() {
     StoredRoom before = StoredRoom.NONE.with(issued("ada", "a")).with(issued("bo", "b"));
-    RoomChange request = RoomChange.issue(new StoredRoom.Pass("ada", "hash", false));
+    SandboxEvent.RoomChanged request =
+        SandboxEvent.RoomChanged.issue(new StoredRoom.Pass("ada", "hash", false));
 
-    StoredRoom room = before.with(RoomChange.withdraw("ada").toEvent());
+    StoredRoom room = before.with(SandboxEvent.RoomChanged.withdraw("ada"));
 
     assertThat(room.passOf("a")).isEmpty();
     assertThat(room.passOf("b")).isPresent();

@@ -87,7 +87,8 @@ class IncidentJobTest {
             Optional.empty(),
             Optional.of(builtIn));
 
-    IncidentReport report = TestIncidents.run(subject, Questions.ofItems(List.of("pool web=50")));
+    IncidentReport report =
+        TestIncidents.run(subject, TestIncidents.whatIf(List.of("pool web=50")));
 
     assertThat(report.answers().outcomes().get(0).summary()).contains("were slow");
   }
@@ -110,7 +111,7 @@ class IncidentJobTest {
     IncidentDocument document =
         TestIncidents.drafted(record, Map.of("affected", "checkout", "cause", "release"))
             .document();
-    String released = Documents.write(document).replace("\"conflicts\":", "\"ignored\":");
+    String released = JsonText.of(document).replace("\"conflicts\":", "\"ignored\":");
 
     assertThat(document.drill()).isEmpty();
     assertThat(document.conflicts()).singleElement().asString().contains("rollback", "a.md:4");

@@ -6,7 +6,6 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import dev.skew.incidents.analysis.Answers;
 import dev.skew.incidents.analysis.Check;
 import dev.skew.incidents.analysis.ItemOutcome;
-import dev.skew.incidents.analysis.Questions;
 import dev.skew.incidents.document.Edits;
 import dev.skew.rehearse.incident.draft.BuiltInIncident;
 import dev.skew.rehearse.incident.draft.BuiltInIncidents;
@@ -116,7 +115,7 @@ class IncidentLibraryIT {
   @MethodSource("library")
   void stepsAreReproducedAndTheActionItemHasItsVerdict(Entry entry) {
     Answers answers =
-        TestIncidents.run(subject(entry), Questions.ofItems(List.of(entry.item()))).answers();
+        TestIncidents.run(subject(entry), TestIncidents.whatIf(List.of(entry.item()))).answers();
 
     Check check = answers.check().orElseThrow();
     ItemOutcome outcome = answers.outcomes().get(1);

@@ -2,7 +2,6 @@ package dev.skew.incidents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.incidents.analysis.Questions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +41,7 @@ class ReplayKeyIT {
     Subject subject = TestIncidents.onScenario(RECORD, Map.of("affected", "checkout"), edited);
     String output =
         TestIncidents.text(
-            TestIncidents.run(subject, Questions.ofItems(List.of("replicas checkout=4"))));
+            TestIncidents.run(subject, TestIncidents.whatIf(List.of("replicas checkout=4"))));
 
     assertThat(output).containsIgnoringWhitespaces(result);
     if (share.equals("40%")) {

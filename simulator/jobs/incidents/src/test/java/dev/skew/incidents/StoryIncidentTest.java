@@ -133,7 +133,7 @@ class StoryIncidentTest {
         """;
 
     ItemOutcome outcome =
-        ask(SYSTEM + steps, Questions.ofItems(List.of("without crash")))
+        ask(SYSTEM + steps, TestIncidents.whatIf(List.of("without crash")))
             .answers()
             .outcomes()
             .get(1);
@@ -182,7 +182,7 @@ class StoryIncidentTest {
   @Test
   void anItemNamesTheStepsThatNoLongerHappen() {
     IncidentReport report =
-        ask(SYSTEM + ERRORS + RESPONSE, Questions.ofItems(List.of("without crash")));
+        ask(SYSTEM + ERRORS + RESPONSE, TestIncidents.whatIf(List.of("without crash")));
 
     ItemOutcome outcome = report.answers().outcomes().get(1);
     assertThat(outcome.effect()).isEqualTo("prevents");

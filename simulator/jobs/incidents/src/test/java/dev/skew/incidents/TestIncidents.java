@@ -1,8 +1,10 @@
 package dev.skew.incidents;
 
+import dev.skew.incidents.analysis.ItemQuestions;
 import dev.skew.incidents.analysis.PageReference;
 import dev.skew.incidents.analysis.Questions;
 import dev.skew.incidents.analysis.TeamMonitoring;
+import dev.skew.incidents.change.ItemFiles;
 import dev.skew.incidents.document.Edits;
 import dev.skew.incidents.document.Incident;
 import dev.skew.incidents.read.TimelineFile;
@@ -26,6 +28,17 @@ import java.util.Optional;
 public final class TestIncidents {
 
   private TestIncidents() {}
+
+  /** Takes at least one item, and none that names a file. */
+  public static Questions whatIf(List<String> items) {
+    return Questions.of(
+        new ItemQuestions(
+            ItemQuestions.parse(items, ItemFiles.NONE),
+            /* findsHelp= */ false,
+            /* savesCheck= */ false,
+            /* suggests= */ false,
+            new PageReference.Recorded()));
+  }
 
   public static IncidentContent read(String markdown) {
     return read(new TimelineFile("a.md", markdown));

@@ -63,7 +63,7 @@ class WrittenIncidentsIT {
   }
 
   private static List<ItemOutcome> outcomes(Subject subject, String... items) {
-    return TestIncidents.run(subject, Questions.ofItems(List.of(items))).answers().outcomes();
+    return TestIncidents.run(subject, TestIncidents.whatIf(List.of(items))).answers().outcomes();
   }
 
   private static ComparisonReport compare(Subject subject) {
@@ -127,7 +127,8 @@ class WrittenIncidentsIT {
   @Test
   void theImpactOnAConsumerIsThatOnItsDeliveries() {
     IncidentReport report =
-        TestIncidents.run(subject("mail", "mailer"), Questions.ofItems(List.of("replicas etcd=5")));
+        TestIncidents.run(
+            subject("mail", "mailer"), TestIncidents.whatIf(List.of("replicas etcd=5")));
 
     assertThat(report.comparison().orElseThrow().check().orElseThrow().result())
         .isEqualTo(ReplayCheck.Result.MATCHES);

@@ -16,9 +16,7 @@ public final class ChecklistJson {
     json.putObjects(
         "runbooks",
         checklists.listed(),
-        (out, each) -> {
-          writeSummary(out, each, checklists.isTriggered(each));
-        });
+        (out, each) -> writeSummary(out, each, checklists.isTriggered(each)));
   }
 
   /** Writes the fields of one object: a runbook with its steps. */

@@ -1,12 +1,12 @@
 package dev.skew.serve.http.sandbox;
 
 import dev.skew.rehearse.drill.Claim;
+import dev.skew.rehearse.drill.DrillInputException;
 import dev.skew.rehearse.drill.DrillLog;
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.drill.Hints.Hint;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Submission;
-import dev.skew.rehearse.drill.Submission.RefusedException;
 import dev.skew.rehearse.drill.UpdateRequest;
 import dev.skew.serve.http.routing.Call;
 import dev.skew.serve.http.routing.HttpProblem;
@@ -37,7 +37,7 @@ record DrillActions(Call call) {
       Claim claim = submission.claim(words, isInteractive);
       run.drill().onClaim(claim);
       return storeClaim(claim);
-    } catch (RefusedException e) {
+    } catch (DrillInputException e) {
       // The caller gets the refusal, whether or not it can be stored for the debrief.
       return store(submission.refusedClaim(words, e))
           .handle((stored, failure) -> problem(submission, e))
@@ -90,7 +90,7 @@ record DrillActions(Call call) {
   /** One of the methods of a submission. */
   @FunctionalInterface
   private interface Action<T> {
-    T apply(Submission submission) throws RefusedException;
+    T apply(Submission submission) throws DrillInputException;
   }
 
   private <T> CompletionStage<T> submit(String who, Action<T> action) {
@@ -99,7 +99,7 @@ record DrillActions(Call call) {
             submission -> {
               try {
                 return action.apply(submission);
-              } catch (RefusedException e) {
+              } catch (DrillInputException e) {
                 throw problem(submission, e);
               }
             });
@@ -109,7 +109,7 @@ record DrillActions(Call call) {
     return new Submission(run.request().scenario(), who, run.nowNanos(), run.isOver());
   }
 
-  private static HttpProblem problem(Submission submission, RefusedException refusal) {
+  private static HttpProblem problem(Submission submission, DrillInputException refusal) {
     return submission.isLate()
         ? HttpProblem.conflict(refusal.getMessage() + " and its score is final")
         : HttpProblem.badRequest(refusal);

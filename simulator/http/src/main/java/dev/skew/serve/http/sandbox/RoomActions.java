@@ -8,7 +8,7 @@ import dev.skew.serve.http.routing.Identity;
 import dev.skew.serve.sandbox.AccessTokens;
 import dev.skew.serve.sandbox.Presence;
 import dev.skew.serve.sandbox.ResponderActivity;
-import dev.skew.serve.sandbox.RoomChange;
+import dev.skew.serve.sandbox.SandboxEvent.RoomChanged;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.StoredRoom;
 import dev.skew.training.room.ChannelEntry;
@@ -127,21 +127,21 @@ record RoomActions(Call call) {
   /** Returns a further token for a participant, or an invitation if the name is empty. */
   CompletionStage<String> issueToken(String name) {
     requireWithinRate(DrillEndpoints.responderName(call, null));
-    return newToken(name, RoomChange::issue);
+    return newToken(name, RoomChanged::issue);
   }
 
   /** Withdraws the tokens of a participant, and returns a new one. */
   CompletionStage<String> replaceTokens(String name) {
-    return newToken(name, RoomChange::replaceWith);
+    return newToken(name, RoomChanged::replaceWith);
   }
 
   /** Withdraws the tokens of a participant, or the invitations if the name is empty. */
   CompletionStage<ResponderActivity> withdrawTokens(String name) {
-    return store(RoomChange.withdraw(name));
+    return store(RoomChanged.withdraw(name));
   }
 
   private CompletionStage<String> newToken(
-      String name, Function<StoredRoom.Pass, RoomChange> change) {
+      String name, Function<StoredRoom.Pass, RoomChanged> change) {
     String token = AccessTokens.generate();
     StoredRoom.Pass pass = new StoredRoom.Pass(name, AccessTokens.hash(token), false);
     return store(change.apply(pass)).thenApply(stored -> token);
@@ -197,12 +197,12 @@ record RoomActions(Call call) {
               if (run.isOver()) {
                 throw HttpProblem.conflict("the drill has ended");
               }
-              return store(new RoomChange(atTime.apply(run.nowNanos()), pass, null));
+              return store(new RoomChanged(atTime.apply(run.nowNanos()), pass, null));
             })
         .thenCompose(Function.identity());
   }
 
-  private CompletionStage<ResponderActivity> store(RoomChange change) {
+  private CompletionStage<ResponderActivity> store(RoomChanged change) {
     int withdrawals = call.sandbox().activity().team().withdrawals().count();
     return call.ask(
         replyTo -> new SandboxProtocol.ChangeRoom(change, call.isTrainer(), withdrawals, replyTo));

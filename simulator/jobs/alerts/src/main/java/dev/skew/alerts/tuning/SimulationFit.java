@@ -11,7 +11,6 @@ import dev.skew.map.response.Judgment;
 import dev.skew.map.trial.RuleRuns;
 import dev.skew.map.trial.TrialOutcome;
 import dev.skew.rehearse.adopt.AssumedBinding;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -72,7 +71,7 @@ record SimulationFit(RuleRuns runs, RuleShape shape, Judgment simulation, RuleHi
 
   @Override
   public boolean isProven() {
-    return ExpressionTraits.isHeartbeat(runs.rule()) || simulation.facts().proof().isPresent();
+    return runs.rule().isHeartbeat() || simulation.facts().proof().isPresent();
   }
 
   @Override

@@ -24,7 +24,6 @@ import dev.skew.map.trial.Seeds;
 import dev.skew.map.trial.TuningTrial;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.Undelivered;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -256,7 +255,7 @@ public record Tuning(
 
     /** Whether it fires by design. It then counts neither as a detection nor as noise. */
     public boolean isHeartbeat() {
-      return ExpressionTraits.isHeartbeat(rule);
+      return rule.isHeartbeat();
     }
   }
 

@@ -34,7 +34,6 @@ import dev.skew.map.trial.TuningTrial;
 import dev.skew.observe.alert.Firing;
 import dev.skew.observe.pager.Undelivered;
 import dev.skew.rehearse.tune.PlannedFault;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
@@ -377,9 +376,7 @@ final class TuningAnalysis {
   private Optional<DetectionError> falsePositive(TuningTrial trial, TrialOutcome outcome) {
     List<RuleRuns> fired =
         rules.stream()
-            .filter(
-                each ->
-                    !each.alarms(outcome).isEmpty() && !ExpressionTraits.isHeartbeat(each.rule()))
+            .filter(each -> !each.alarms(outcome).isEmpty() && !each.rule().isHeartbeat())
             .toList();
     List<String> alarms = fired.stream().map(each -> names.get(each.index())).toList();
     long end = outcome.durationMillis();

@@ -13,7 +13,6 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.template.AlertTemplate;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.Comparator;
 import java.util.List;
@@ -55,7 +54,7 @@ final class OverlayRouting {
 
   /** False only if no alert of the rule can page, whatever the labels of its series. */
   boolean mayPage(Rule.Alerting rule) {
-    if (ExpressionTraits.isHeartbeat(rule) || !rules.isSent(rule)) {
+    if (rule.isHeartbeat() || !rules.isSent(rule)) {
       return false;
     }
     AlertTemplate severity = rule.labels().get("severity");

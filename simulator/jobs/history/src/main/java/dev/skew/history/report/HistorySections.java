@@ -18,7 +18,6 @@ import dev.skew.observe.promql.Durations;
 import dev.skew.observe.time.TimeRanges;
 import dev.skew.observe.time.TimeText;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Code;
 import dev.skew.runs.document.Limit;
@@ -320,7 +319,7 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
   private Section recorded() {
     List<Row> rows =
         rules.stream()
-            .filter(each -> !ExpressionTraits.isHeartbeat(each.rule()))
+            .filter(each -> !each.rule().isHeartbeat())
             .flatMap(each -> each.history().recorded().map(real -> firings(each, real)).stream())
             .toList();
     List<String> columns = List.of("alert", "by the ALERTS series");

@@ -107,13 +107,10 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
   private MonitoredRun runWithout(List<String> alerts) {
     AlertingConfig all = tested.variant().alerting();
     AlertingConfig fewer =
-        new AlertingConfig(
+        all.withRules(
             all.rules().stream()
                 .map(group -> group.only(rule -> !alerts.contains(rule.name())))
-                .toList(),
-            all.skipped(),
-            all.routing(),
-            all.ignored());
+                .toList());
     return MonitoredRun.of(Optional.empty(), tested.run().request(), fewer, runner);
   }
 
@@ -128,9 +125,7 @@ record ExpectedPages(ItemRun tested, SimulationRunner runner) {
   /** They are routed as when the check runs: not at all, unless the team has a routing. */
   private Stream<Alarm> pagesOfAllRules(MonitoredRun run, List<String> metrics) {
     AlertingConfig given = tested.replay().monitoring().alerting();
-    AlertingConfig config =
-        new AlertingConfig(
-            run.monitoring().ruleGroups(), given.skipped(), given.routing(), given.ignored());
+    AlertingConfig config = given.withRules(run.monitoring().ruleGroups());
     AlertAudit audit =
         new AlertAudit(
             run.monitoring(),

@@ -1,9 +1,7 @@
 package dev.skew.incidents.analysis;
 
-import dev.skew.incidents.change.ItemFiles;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.runs.input.BadInputException;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -48,17 +46,6 @@ public record Questions(
       throw ItemQuestions.wrongCount();
     }
     return new Questions(/* chartsReplay= */ false, Optional.empty(), items, Optional.empty());
-  }
-
-  /** Takes at least one item, and none that names a file. */
-  public static Questions ofItems(List<String> items) {
-    return of(
-        new ItemQuestions(
-            ItemQuestions.parse(items, ItemFiles.NONE),
-            /* findsHelp= */ false,
-            /* savesCheck= */ false,
-            /* suggests= */ false,
-            new PageReference.Recorded()));
   }
 
   public static Questions ofRules(PageReference reference) {

@@ -67,7 +67,7 @@ public sealed interface AlertingChange extends ItemChange {
       List<RuleGroup> groups = new ArrayList<>(alerting.rules());
       groups.set(groups.indexOf(host), host.with(rules));
       groups.removeIf(group -> isNew(group.name()));
-      return new AlertingConfig(groups, alerting.skipped(), alerting.routing(), alerting.ignored());
+      return alerting.withRules(groups);
     }
 
     @Override
@@ -89,8 +89,7 @@ public sealed interface AlertingChange extends ItemChange {
         refuseIf(!file.skipped().isEmpty(), String.join("; ", file.messages()));
         List<RuleGroup> groups =
             Stream.concat(alerting.rules().stream(), file.groups().stream()).toList();
-        return new AlertingConfig(
-            groups, alerting.skipped(), Optional.of(routing), alerting.ignored());
+        return alerting.withRules(groups).withRouting(routing);
       } catch (BadFileException e) {
         throw new UntestableItemException(
             e.problems().stream().map(Problem::message).collect(Collectors.joining("\n")));
@@ -111,7 +110,7 @@ public sealed interface AlertingChange extends ItemChange {
       groups.removeIf(
           old -> edited.groups().stream().anyMatch(each -> each.name().equals(old.name())));
       groups.addAll(edited.groups());
-      return new AlertingConfig(groups, alerting.skipped(), alerting.routing(), alerting.ignored());
+      return alerting.withRules(groups);
     }
   }
 
@@ -119,8 +118,7 @@ public sealed interface AlertingChange extends ItemChange {
   record EditedRouting(Routing routing) implements AlertingChange {
     @Override
     public AlertingConfig applyTo(AlertingConfig alerting, Scenario scenario) {
-      return new AlertingConfig(
-          alerting.rules(), alerting.skipped(), Optional.of(routing), alerting.ignored());
+      return alerting.withRouting(routing);
     }
   }
 }

@@ -22,8 +22,7 @@ public final class ReplayRouting {
   /** Completes a configuration with the user's routing, or else the default for its rules. */
   public static AlertingConfig routed(AlertingConfig alerting, Scenario scenario) {
     Routing routing = DefaultRouting.adapt(alerting.routingFor(scenario), alerting.alerts());
-    return new AlertingConfig(
-        alerting.rules(), alerting.skipped(), Optional.of(routing), alerting.ignored());
+    return alerting.withRouting(routing);
   }
 
   /** What to tell the user if {@link #routed} presumes pages. */

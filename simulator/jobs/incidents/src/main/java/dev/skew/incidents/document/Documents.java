@@ -14,14 +14,6 @@ public final class Documents {
 
   private Documents() {}
 
-  public static String write(Object value) {
-    try {
-      return JSON.writeValueAsString(value);
-    } catch (JsonProcessingException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   public static <T> T read(String text, Class<T> type) {
     try {
       return JSON.readValue(text, type);

@@ -297,7 +297,8 @@ class ActionItemsIT {
     assertThat(replay(MACHINES, false).suggestedItems())
         .contains("pool web=50", "probe web=/health", "canary web");
     assertThat(replay(PODS, false).suggestedItems()).contains("replicas web=4", "canary web");
-    assertThatThrownBy(() -> Questions.ofItems(List.of("pool web"))).hasMessageContaining("=SIZE");
+    assertThatThrownBy(() -> TestIncidents.whatIf(List.of("pool web")))
+        .hasMessageContaining("=SIZE");
   }
 
   @Test

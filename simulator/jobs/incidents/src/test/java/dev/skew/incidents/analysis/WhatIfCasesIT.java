@@ -96,7 +96,7 @@ class WhatIfCasesIT {
     Subject subject =
         new Subject.ToDraft(
             TestIncidents.read(read(postmortem + ".md")), edits, Fitting.usual(false, null));
-    Answers answers = TestIncidents.run(subject, Questions.ofItems(List.of(items))).answers();
+    Answers answers = TestIncidents.run(subject, TestIncidents.whatIf(List.of(items))).answers();
     assertThat(answers.check().orElseThrow().result())
         .as(answers.check().orElseThrow().summary())
         .isEqualTo("matches");

@@ -9,6 +9,7 @@ import dev.skew.incidents.analysis.Questions;
 import dev.skew.incidents.document.IncidentDocument.Event;
 import dev.skew.incidents.report.DraftReport;
 import dev.skew.incidents.source.IncidentContent;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
@@ -48,7 +49,7 @@ class RedraftTest {
            "duration": 600, "nodes": [], "changes": [], "findings": [], "warnings": [],
            "scenario": %s, "drill": "name: drill", "events": [%s, %s, %s, %s]}"""
               .formatted(
-                  Documents.write(SCENARIO),
+                  JsonText.of(SCENARIO),
                   event(0, "Something odd happens", "chaos node pause --nodes etcd-1", "suggested"),
                   event(
                       1, "So does something else", "chaos node crash --nodes etcd-0", "suggested"),
@@ -157,7 +158,7 @@ class RedraftTest {
 
   /** One row a minute from 14:32 and from line 4. */
   private static String event(int row, String message, String command, String status) {
-    return Documents.write(
+    return JsonText.of(
         new Event(
             row,
             "2024-03-05T14:3%d:00Z".formatted(2 + row),

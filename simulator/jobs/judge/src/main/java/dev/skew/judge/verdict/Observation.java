@@ -2,7 +2,6 @@ package dev.skew.judge.verdict;
 
 import dev.skew.judge.verdict.Verdict.Detected;
 import dev.skew.observe.alert.Rule;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +17,7 @@ public record Observation(
 
   /** Returns empty unless the rule is a heartbeat, which is the same in every source. */
   public static Optional<Observation> ofHeartbeat(Rule.Alerting rule) {
-    return ExpressionTraits.isHeartbeat(rule)
+    return rule.isHeartbeat()
         ? Optional.of(Behavior.HEARTBEAT.seen("a heartbeat, which fires by design"))
         : Optional.empty();
   }

@@ -17,7 +17,6 @@ import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.RuledOutAlerts;
 import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.tune.ApplicableFault;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -98,7 +97,7 @@ public record MapDrawing(
     return (verdict.kind() == Verdict.Kind.NOT_TESTED || isPartlyTested)
         && planner.rules().mayPage(alert.rule())
         && planner.rules().mayReachPager(alert.rule())
-        && !ExpressionTraits.isHeartbeat(alert.rule())
+        && !alert.rule().isHeartbeat()
         && (isIncomplete || !ruledOut.contains(adopted));
   }
 }

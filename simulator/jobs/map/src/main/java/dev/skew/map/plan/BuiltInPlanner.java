@@ -17,7 +17,6 @@ import dev.skew.rehearse.tune.PlannedScenario;
 import dev.skew.rehearse.tune.PlannedSystem;
 import dev.skew.rehearse.tune.Plans;
 import dev.skew.rehearse.tune.TuningSupport;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.world.plugin.Plugins;
@@ -67,7 +66,7 @@ final class BuiltInPlanner implements Planner {
     for (RuleSet rules : ruleSets) {
       List<String> names = rules.names();
       for (int i = 0; i < names.size(); i++) {
-        if (!ExpressionTraits.isHeartbeat(rules.alerts().get(i))) {
+        if (!rules.alerts().get(i).isHeartbeat()) {
           place(names.get(i), adoption.of(rules.alerts().get(i)));
         }
       }

@@ -5,7 +5,6 @@ import dev.skew.map.trial.AimedEvent;
 import dev.skew.map.trial.Experiment;
 import dev.skew.observe.alert.Rule;
 import dev.skew.rehearse.tune.PlannedScenario;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -22,7 +21,7 @@ final class EmptyPlanner implements Planner {
       List<String> names = rules.names();
       for (int i = 0; i < names.size(); i++) {
         Rule.Alerting rule = rules.alerts().get(i);
-        if (!ExpressionTraits.isHeartbeat(rule)) {
+        if (!rule.isHeartbeat()) {
           untested.put(rule, new UntestedRule(names.get(i), Cause.NO_SERIES, REASON));
         }
       }

@@ -11,7 +11,6 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.observe.pager.UnsentRules;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
@@ -44,7 +43,7 @@ public final class TeamRules {
     List<String> names = rules.names();
     for (int i = 0; i < names.size(); i++) {
       Rule.Alerting rule = rules.alerts().get(i);
-      if (!ExpressionTraits.isHeartbeat(rule)) {
+      if (!rule.isHeartbeat()) {
         AdoptedAlert alert = adoption.of(rule);
         UntestedRule.of(names.get(i), alert)
             .ifPresentOrElse(reason -> untested.put(rule, reason), () -> testable.add(alert));

@@ -102,8 +102,7 @@ public final class BuiltInRuleAdvisor {
 
   private static TeamConventions conventionsOf(
       List<Rule.Alerting> team, RuleInputs.Resolver inputs) {
-    List<Rule.Alerting> alerts =
-        team.stream().filter(each -> !ExpressionTraits.isHeartbeat(each)).toList();
+    List<Rule.Alerting> alerts = team.stream().filter(each -> !each.isHeartbeat()).toList();
     return new TeamConventions(
         alerts, alerts.stream().flatMap(each -> inputs.of(each).selectors().stream()).toList());
   }

@@ -24,7 +24,7 @@ public record JudgedRule(
     boolean isNoisy) {
 
   boolean isHeartbeat() {
-    return ExpressionTraits.isHeartbeat(runs.rule());
+    return runs.rule().isHeartbeat();
   }
 
   /** A candidate would read the state of the original alert instead of its own. */

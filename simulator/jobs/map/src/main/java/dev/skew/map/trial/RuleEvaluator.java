@@ -248,7 +248,7 @@ public final class RuleEvaluator {
     private List<Rule.Alerting> testedAlerts(Set<Rule> excluded) {
       Predicate<Rule.Alerting> isExercised =
           alert -> !excluded.contains(alert) && coverage.apply(alert).isTestable();
-      return rules.alerts().stream().filter(isExercised.or(ExpressionTraits::isHeartbeat)).toList();
+      return rules.alerts().stream().filter(isExercised.or(Rule.Alerting::isHeartbeat)).toList();
     }
 
     private Optional<AlertBehavior> knownBehaviorOf(Rule.Alerting alert) {

@@ -7,7 +7,6 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.Gap;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.rehearse.tune.rule.Candidates;
-import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +70,7 @@ public record RuleRuns(
   /** The rules as written, without heartbeats. */
   public static List<AlarmSource> alarmSources(List<RuleRuns> rules) {
     return rules.stream()
-        .filter(each -> !ExpressionTraits.isHeartbeat(each.rule()))
+        .filter(each -> !each.rule().isHeartbeat())
         .map(each -> each.alarmSource(each.candidates.current()))
         .toList();
   }

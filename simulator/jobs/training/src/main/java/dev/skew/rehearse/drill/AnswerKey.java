@@ -100,25 +100,17 @@ record AnswerKey(
 
   /** Hints and debriefs follow the first cause, and any other says more than a bad setting. */
   AnswerKey withBadSettingLast() {
-    return new AnswerKey(
-        causes.stream().sorted(Comparator.comparing(FaultClass.SETTING::equals)).toList(),
-        symptoms,
-        nodeSets,
-        needsPlace,
-        acceptsGroup,
-        lookbackNanos);
+    return withCauses(causes.stream().sorted(Comparator.comparing(FaultClass.SETTING::equals)));
   }
 
   /** Puts first the class that names an operator's mistake, if it has one. */
   AnswerKey withNamedMistake(DrillIncident incident) {
     List<FaultClass> named = FaultTypes.of(incident.fault()).mistakesOf(incident.fault());
-    return new AnswerKey(
-        Stream.concat(named.stream(), causes.stream()).toList(),
-        symptoms,
-        nodeSets,
-        needsPlace,
-        acceptsGroup,
-        lookbackNanos);
+    return withCauses(Stream.concat(named.stream(), causes.stream()));
+  }
+
+  private AnswerKey withCauses(Stream<FaultClass> all) {
+    return new AnswerKey(all.toList(), symptoms, nodeSets, needsPlace, acceptsGroup, lookbackNanos);
   }
 
   private static Stream<FaultClass> lookUp(Map<String, String> table, List<FaultClass> classes) {

@@ -110,21 +110,21 @@ public final class ClaimReader {
    * Parses {@code partition etcd-3,etcd-4}, {@code mixed-versions store} or {@code nothing}.
    *
    * @param text a fault class and nodes or node kinds, separated by commas or spaces
-   * @throws DrillSyntaxException with every unknown word and the closest known ones
+   * @throws DrillInputException with every unknown word and the closest known ones
    */
-  public Claim read(String who, long atNanos, String text) throws DrillSyntaxException {
+  public Claim read(String who, long atNanos, String text) throws DrillInputException {
     if (text.length() > MAX_LENGTH) {
-      throw new DrillSyntaxException(
+      throw new DrillInputException(
           List.of(
               "a claim is limited to %d characters, got %d".formatted(MAX_LENGTH, text.length())));
     }
     if (text.chars().anyMatch(each -> Character.isISOControl(each) && each != '\t')) {
-      throw new DrillSyntaxException(List.of("a claim must not contain control characters"));
+      throw new DrillInputException(List.of("a claim must not contain control characters"));
     }
     List<String> tokens =
         Arrays.stream(text.strip().split("[\\s,]+")).filter(word -> !word.isEmpty()).toList();
     if (tokens.isEmpty()) {
-      throw new DrillSyntaxException(
+      throw new DrillInputException(
           List.of(
               "empty claim; expected a fault class and nodes, such as partition etcd-3,etcd-4; man claim lists the classes"));
     }
@@ -143,7 +143,7 @@ public final class ClaimReader {
       problems.add("\"claim nothing\" takes no nodes; remove them or name a fault class");
     }
     if (!problems.isEmpty()) {
-      throw new DrillSyntaxException(problems);
+      throw new DrillInputException(problems);
     }
     if (faultClass != null && !needsSpecificCause) {
       faultClass = faultClass.general().orElse(faultClass);

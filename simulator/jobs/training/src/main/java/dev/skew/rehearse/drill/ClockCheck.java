@@ -18,16 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks that a server's clock is correct and will remain so. */
-final class ClockCheck {
+record ClockCheck(Cluster cluster) {
 
   /** The largest frequency error that ntpd corrects. */
   private static final double NTPD_MAX_PPM = 500;
-
-  private final Cluster cluster;
-
-  ClockCheck(Cluster cluster) {
-    this.cluster = cluster;
-  }
 
   /**
    * @param isAffected whether a clock fault has applied to the node

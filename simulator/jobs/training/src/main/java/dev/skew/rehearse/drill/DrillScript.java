@@ -46,10 +46,10 @@ public record DrillScript(DrillLog log, List<ShellLine> typed) {
    * participant, and {@code #} starts a comment line.
    *
    * @param file its name, for messages
-   * @throws DrillSyntaxException with all errors and their positions
+   * @throws DrillInputException with all errors and their positions
    */
   public static DrillScript read(String file, String text, Scenario scenario)
-      throws DrillSyntaxException {
+      throws DrillInputException {
     ScriptParser parser = new ScriptParser(scenario);
     List<String> lines = text.lines().toList();
     for (int i = 0; i < lines.size(); i++) {
@@ -60,7 +60,7 @@ public record DrillScript(DrillLog log, List<ShellLine> typed) {
       }
     }
     if (!parser.problems.isEmpty()) {
-      throw new DrillSyntaxException(parser.problems);
+      throw new DrillInputException(parser.problems);
     }
     return parser.script();
   }
@@ -111,7 +111,7 @@ public record DrillScript(DrillLog log, List<ShellLine> typed) {
           typed.add(new ShellLine(atNanos, who, command));
         }
         return List.of();
-      } catch (DrillSyntaxException e) {
+      } catch (DrillInputException e) {
         return e.problems();
       } catch (FaultSyntaxException e) {
         return List.of(String.valueOf(e.getMessage()));
@@ -119,7 +119,7 @@ public record DrillScript(DrillLog log, List<ShellLine> typed) {
     }
 
     /** An ambiguous claim goes to the shell, which refuses it as it does at a terminal. */
-    private void addClaim(ShellLine line) throws DrillSyntaxException {
+    private void addClaim(ShellLine line) throws DrillInputException {
       String words = line.line().substring("claim".length());
       Claim claim = claimReader.read(line.who(), line.atNanos(), words);
       if (AmbiguousClaims.question(claim, scenario, /* isByPerson= */ false).isPresent()) {

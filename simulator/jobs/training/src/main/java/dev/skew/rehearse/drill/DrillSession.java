@@ -4,7 +4,6 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceListener;
 import dev.skew.rehearse.drill.DrillLog.HintRequest;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
-import dev.skew.rehearse.drill.Submission.RefusedException;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.RunbookPack;
@@ -186,7 +185,7 @@ public final class DrillSession implements AutoCloseable {
       Claim claim = submission.claim(words, isInteractive);
       add(claim);
       return Turn.print(reader.receipt(claim));
-    } catch (RefusedException e) {
+    } catch (DrillInputException e) {
       keep(submission.refusedClaim(words, e));
       return refuse(call, e);
     }
@@ -197,7 +196,7 @@ public final class DrillSession implements AutoCloseable {
   }
 
   /** Exits with 1 after the end of the drill, and otherwise with 2 for invalid arguments. */
-  private Turn refuse(Call call, RefusedException refusal) {
+  private Turn refuse(Call call, DrillInputException refusal) {
     String prefix = call.tool() + ": ";
     return Turn.fail(isFinished() ? 1 : 2, prefix + String.join("\n" + prefix, refusal.problems()));
   }
@@ -213,7 +212,7 @@ public final class DrillSession implements AutoCloseable {
       return keep(update)
           ? Turn.print(update.receipt())
           : Turn.fail(1, Remark.COMMAND + ": " + Remark.limitMessage());
-    } catch (RefusedException e) {
+    } catch (DrillInputException e) {
       return refuse(call, e);
     }
   }
@@ -232,7 +231,7 @@ public final class DrillSession implements AutoCloseable {
       HintRequest hintRequest = submissionOf(who).hintRequest();
       hints.add(hintRequest);
       return Turn.print(monitor.hints(log()).answerTo(hintRequest).text());
-    } catch (RefusedException e) {
+    } catch (DrillInputException e) {
       return refuse(call, e);
     }
   }

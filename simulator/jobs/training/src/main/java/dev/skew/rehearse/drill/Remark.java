@@ -54,12 +54,12 @@ public record Remark(
 
   /** Validates a status update. Line breaks become spaces. */
   public static Remark statusUpdate(String who, long atNanos, String typed)
-      throws DrillSyntaxException {
+      throws DrillInputException {
     try {
       return new Remark(
           Kind.STATUS_UPDATE, who, atNanos, PostedText.valid("a status update", typed), "");
     } catch (BadInputException e) {
-      throw new DrillSyntaxException(List.of(String.valueOf(e.getMessage())));
+      throw new DrillInputException(List.of(String.valueOf(e.getMessage())));
     }
   }
 

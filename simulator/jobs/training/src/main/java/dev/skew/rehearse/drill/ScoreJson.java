@@ -45,9 +45,7 @@ public final class ScoreJson {
     if (told.gaveFalseAllClear()) {
       json.put("falseAllClear", true);
     }
-    if (!told.stakeholderNotes().isEmpty()) {
-      json.put("stakeholderNotes", told.stakeholderNotes());
-    }
+    json.putUnlessEmpty("stakeholderNotes", told.stakeholderNotes());
   }
 
   private static void writeOutcome(JsonObject json, DrillOutcome outcome) {

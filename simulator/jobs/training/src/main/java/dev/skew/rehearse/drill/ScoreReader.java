@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -26,21 +24,17 @@ public final class ScoreReader {
   private ScoreReader() {}
 
   public static Score read(String text) {
-    try {
-      JsonNode score = JsonText.mapper().readTree(text);
-      return new Score(
-          medal(score),
-          score.path("faults").valueStream().map(ScoreReader::fault).toList(),
-          optionalGrade(score.path("calm")),
-          optionalGrade(score.path("dataLoss")),
-          score.path("claims").valueStream().map(ScoreReader::claim).toList(),
-          score.path("hints").valueStream().map(ScoreReader::hint).toList(),
-          score.path("assisted").asBoolean() || !score.path("hints").isEmpty(),
-          score.has("exercise") ? Optional.of(outcome(score)) : Optional.empty(),
-          communication(score));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    JsonNode score = JsonText.parse(text);
+    return new Score(
+        medal(score),
+        score.path("faults").valueStream().map(ScoreReader::fault).toList(),
+        optionalGrade(score.path("calm")),
+        optionalGrade(score.path("dataLoss")),
+        score.path("claims").valueStream().map(ScoreReader::claim).toList(),
+        score.path("hints").valueStream().map(ScoreReader::hint).toList(),
+        score.path("assisted").asBoolean() || !score.path("hints").isEmpty(),
+        score.has("exercise") ? Optional.of(outcome(score)) : Optional.empty(),
+        communication(score));
   }
 
   private static Communication communication(JsonNode score) {
@@ -126,7 +120,7 @@ public final class ScoreReader {
   }
 
   private static Score.FaultScore fault(JsonNode json) {
-    Set<String> nodes = Set.copyOf(json.path("nodes").valueStream().map(JsonNode::asText).toList());
+    Set<String> nodes = Set.copyOf(strings(json.path("nodes")));
     List<FaultClass> classes =
         List.of(FaultTypes.classNamed(json.path("class").asText()).orElseThrow());
     HiddenFault fault =

@@ -15,24 +15,8 @@ import java.util.Optional;
  */
 public record Submission(Scenario scenario, String who, long atNanos, boolean isLate) {
 
-  /** Thrown for a submission that is late, invalid or ambiguous. */
-  public static final class RefusedException extends Exception {
-    private static final long serialVersionUID = 1L;
-
-    private final transient List<String> problems;
-
-    private RefusedException(List<String> problems) {
-      super(String.join("; ", problems));
-      this.problems = problems;
-    }
-
-    public List<String> problems() {
-      return problems;
-    }
-  }
-
   /** Reads a diagnosis, and refuses an ambiguous one with a question. */
-  public Claim claim(String words) throws RefusedException {
+  public Claim claim(String words) throws DrillInputException {
     return claim(words, /* isByPerson= */ true);
   }
 
@@ -41,59 +25,43 @@ public record Submission(Scenario scenario, String who, long atNanos, boolean is
    *
    * @param isByPerson false for a script or a program; only model 5 tells the two apart
    */
-  public Claim claim(String words, boolean isByPerson) throws RefusedException {
-    Claim claim = read(words);
+  public Claim claim(String words, boolean isByPerson) throws DrillInputException {
+    requireInTime();
+    Claim claim = new ClaimReader(scenario).read(who, atNanos, words);
     Optional<String> question = AmbiguousClaims.question(claim, scenario, isByPerson);
     if (question.isPresent()) {
-      throw new RefusedException(List.of(question.get()));
+      throw new DrillInputException(List.of(question.get()));
     }
     return claim;
   }
 
-  private Claim read(String words) throws RefusedException {
-    requireInTime();
-    try {
-      return new ClaimReader(scenario).read(who, atNanos, words);
-    } catch (DrillSyntaxException e) {
-      throw new RefusedException(e.problems());
-    }
-  }
-
   /** What the debrief shows of a claim that was refused. */
-  public Remark refusedClaim(String words, RefusedException refusal) {
+  public Remark refusedClaim(String words, DrillInputException refusal) {
     return Remark.refusedClaim(who, atNanos, words, String.valueOf(refusal.getMessage()));
   }
 
-  public HintRequest hintRequest() throws RefusedException {
+  public HintRequest hintRequest() throws DrillInputException {
     requireInTime();
     return new HintRequest(who, atNanos);
   }
 
   /** Reads the arguments of the shell command. */
-  public Remark statusUpdate(List<String> shellWords) throws RefusedException {
+  public Remark statusUpdate(List<String> shellWords) throws DrillInputException {
     requireInTime();
-    try {
-      return statusUpdate(UpdateRequest.parse(shellWords));
-    } catch (DrillSyntaxException e) {
-      throw new RefusedException(e.problems());
-    }
+    return statusUpdate(UpdateRequest.parse(shellWords));
   }
 
-  public Remark statusUpdate(UpdateRequest request) throws RefusedException {
+  public Remark statusUpdate(UpdateRequest request) throws DrillInputException {
     requireInTime();
-    try {
-      UpdateFacts facts = request.factsAt(atNanos);
-      Remark update = Remark.statusUpdate(who, atNanos, request.text());
-      boolean isTextEnough = !ModelFeature.STRUCTURED_UPDATES.isIn(scenario.model());
-      return isTextEnough && facts.equals(UpdateFacts.NONE) ? update : update.withFacts(facts);
-    } catch (DrillSyntaxException e) {
-      throw new RefusedException(e.problems());
-    }
+    UpdateFacts facts = request.factsAt(atNanos);
+    Remark update = Remark.statusUpdate(who, atNanos, request.text());
+    boolean isTextEnough = !ModelFeature.STRUCTURED_UPDATES.isIn(scenario.model());
+    return isTextEnough && facts.equals(UpdateFacts.NONE) ? update : update.withFacts(facts);
   }
 
-  private void requireInTime() throws RefusedException {
+  private void requireInTime() throws DrillInputException {
     if (isLate) {
-      throw new RefusedException(List.of("the drill has ended"));
+      throw new DrillInputException(List.of("the drill has ended"));
     }
   }
 }

@@ -25,7 +25,7 @@ public record UpdateRequest(
    * Reads the arguments of the shell command. Every word but its options is text, as is all after
    * {@code --}.
    */
-  static UpdateRequest parse(List<String> words) throws DrillSyntaxException {
+  static UpdateRequest parse(List<String> words) throws DrillInputException {
     Map<String, String> options = new TreeMap<>();
     List<String> text = new ArrayList<>();
     Iterator<String> rest = words.iterator();
@@ -41,7 +41,7 @@ public record UpdateRequest(
       } else if (rest.hasNext()) {
         options.put(word, rest.next());
       } else {
-        throw new DrillSyntaxException(List.of(word + " needs a value, as in " + Remark.EXAMPLE));
+        throw new DrillInputException(List.of(word + " needs a value, as in " + Remark.EXAMPLE));
       }
     }
     return new UpdateRequest(
@@ -52,7 +52,7 @@ public record UpdateRequest(
   }
 
   /** Validates the fields of an update that is posted at this time. */
-  UpdateFacts factsAt(long atNanos) throws DrillSyntaxException {
+  UpdateFacts factsAt(long atNanos) throws DrillInputException {
     List<String> problems = new ArrayList<>();
     UpdateFacts facts =
         new UpdateFacts(
@@ -60,7 +60,7 @@ public record UpdateRequest(
             choice("status", status, UpdateFacts.Status.values(), problems),
             nextAtNanos(atNanos, problems));
     if (!problems.isEmpty()) {
-      throw new DrillSyntaxException(problems);
+      throw new DrillInputException(problems);
     }
     return facts;
   }

@@ -2,6 +2,7 @@ package dev.skew.training.generate;
 
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.Seed;
+import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
 import dev.skew.rehearse.compose.ScenarioSections;
@@ -14,7 +15,6 @@ import dev.skew.rehearse.tune.Targets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Writes the drill file of an incident. Only its timeline and its debrief depend on the cause. */
 record DrillWriter(ScenarioSections sections) {
@@ -92,11 +92,6 @@ record DrillWriter(ScenarioSections sections) {
   }
 
   private static String list(String opening, List<String> items) {
-    String more = items.size() > MAX_LISTED ? " and " + (items.size() - MAX_LISTED) + " more" : "";
-    return items.isEmpty()
-        ? ""
-        : " %s %s%s."
-            .formatted(
-                opening, items.stream().limit(MAX_LISTED).collect(Collectors.joining(", ")), more);
+    return items.isEmpty() ? "" : " %s %s.".formatted(opening, Listing.of(items, MAX_LISTED));
   }
 }

@@ -1,7 +1,7 @@
 package dev.skew.training.input;
 
+import dev.skew.rehearse.drill.DrillInputException;
 import dev.skew.rehearse.drill.DrillScript;
-import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
@@ -25,7 +25,7 @@ public final class ScriptFiles {
   public static DrillScript timed(Path file, Scenario scenario) {
     try {
       return DrillScript.read(file.toString(), InputFiles.scriptText(file), scenario);
-    } catch (DrillSyntaxException e) {
+    } catch (DrillInputException e) {
       throw new BadInputException(e.problems());
     }
   }

@@ -1,7 +1,7 @@
 package dev.skew.training.lesson;
 
 import dev.skew.rehearse.drill.ClaimReader;
-import dev.skew.rehearse.drill.DrillSyntaxException;
+import dev.skew.rehearse.drill.DrillInputException;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Submission;
 import dev.skew.rehearse.shell.Call;
@@ -71,7 +71,7 @@ public record LessonTools(Supplier<Tutor> tutor) {
       long atNanos = submission.claim(words).atNanos();
       ClaimReader exact = ClaimReader.keepingCauses(submission.scenario());
       return Turn.print(reader.receipt(exact.read("learner", atNanos, words)));
-    } catch (Submission.RefusedException | DrillSyntaxException e) {
+    } catch (DrillInputException e) {
       return Turn.fail(1, "claim: " + e.getMessage());
     }
   }
@@ -81,7 +81,7 @@ public record LessonTools(Supplier<Tutor> tutor) {
       Remark update = submission().statusUpdate(call.words());
       return Turn.print(
           update.tellsUsers() ? update.receipt() + ": " + update.words() : update.receipt());
-    } catch (Submission.RefusedException e) {
+    } catch (DrillInputException e) {
       return Turn.fail(1, Remark.COMMAND + ": " + e.getMessage());
     }
   }

@@ -108,12 +108,12 @@ class BuiltInDrillsIT {
   private static String row(Path file) {
     try {
       return row(file, read(file));
-    } catch (IOException | DrillSyntaxException error) {
+    } catch (IOException | DrillInputException error) {
       throw new AssertionError(error);
     }
   }
 
-  private static String row(Path file, Scenario scenario) throws IOException, DrillSyntaxException {
+  private static String row(Path file, Scenario scenario) throws IOException, DrillInputException {
     String name = SCENARIOS.relativize(file).toString().replace(".yaml", "");
     Path script = SCRIPTS.resolve(file.getFileName().toString().replace(".yaml", ".drill"));
     String text = Files.readString(script);

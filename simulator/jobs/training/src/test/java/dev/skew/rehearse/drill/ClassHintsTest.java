@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class ClassHintsTest {
 
-  private static List<String> hintsForMixedVersions(int model) throws DrillSyntaxException {
+  private static List<String> hintsForMixedVersions(int model) throws DrillInputException {
     String system = "model: " + model + "\ntopology: { nodes: [{ role: store, count: 3 }] }\n";
     SmallDrill drill =
         play(
@@ -18,14 +18,14 @@ class ClassHintsTest {
   }
 
   @Test
-  void theHintsForMixedVersionsShowThemAndNameTheWorkloadOfTheStore() throws DrillSyntaxException {
+  void theHintsForMixedVersionsShowThemAndNameTheWorkloadOfTheStore() throws DrillInputException {
     assertThat(hintsForMixedVersions(6))
         .startsWith("compare the deployed versions (dashboard truth-health, promql app_info)")
         .endsWith("repair: return to one release (kubectl rollout undo statefulset/store)");
   }
 
   @Test
-  void aFrozenModelKeepsItsHints() throws DrillSyntaxException {
+  void aFrozenModelKeepsItsHints() throws DrillInputException {
     assertThat(String.join("\n", hintsForMixedVersions(5)))
         .contains("kubectl get pods", "deployment/store");
   }

@@ -167,7 +167,7 @@ class CommunicationTest {
     assertThat(Remark.statusUpdate("ann", 0, "😀".repeat(500)).text()).hasSize(1000);
     for (String text : List.of(" ", "x".repeat(501), "\033[2J")) {
       assertThatThrownBy(() -> Remark.statusUpdate("ann", 0, text))
-          .isInstanceOf(DrillSyntaxException.class);
+          .isInstanceOf(DrillInputException.class);
     }
   }
 }

@@ -197,7 +197,7 @@ class DrillIT {
 
     assertThatThrownBy(() -> DrillScript.read("script", script, scenario(PARTITIONED)))
         .isInstanceOfSatisfying(
-            DrillSyntaxException.class,
+            DrillInputException.class,
             error ->
                 assertThat(error.problems())
                     .satisfiesExactly(
@@ -226,7 +226,7 @@ class DrillIT {
       return ScriptedDrills.play(
               new RunRequest(scenario, 1, List.of(), until), script, RunListener.NONE)
           .score();
-    } catch (DrillSyntaxException error) {
+    } catch (DrillInputException error) {
       throw new AssertionError(error);
     }
   }

@@ -44,7 +44,7 @@ class ExamScoringTest {
         0);
   }
 
-  private static Medal detectionOfCrash(String script) throws DrillSyntaxException {
+  private static Medal detectionOfCrash(String script) throws DrillInputException {
     DrillLog log =
         DrillScript.read("script", script.replace(';', '\n'), scenario(EXAM + ETCD, FAULTS)).log();
     Scorer scorer = new Scorer(List.of(PAUSE, CRASH, VERSIONS), log, Model.DEFAULT, claim -> false);
@@ -63,7 +63,7 @@ class ExamScoringTest {
     "1m claim disk etcd-0; 4m claim crash etcd-2, BRONZE"
   })
   void detectionEndsWithTheFirstRightDiagnosisIfThisFaultIsEverDiagnosed(String script, Medal medal)
-      throws DrillSyntaxException {
+      throws DrillInputException {
     assertThat(detectionOfCrash(script)).isEqualTo(medal);
   }
 
@@ -74,7 +74,7 @@ class ExamScoringTest {
     "'drill: { level: 1, noise: false }', ; 6s hint, gold (assisted)"
   })
   void aHintMarksTheResultAndFailsAnExam(String drill, String hint, String result)
-      throws DrillSyntaxException {
+      throws DrillInputException {
     String script = "5s claim pause etcd-1,etcd-2; " + REPAIR + hint;
 
     Score score = play(scenario(drill + "\n" + ETCD, FAULTS), script, 50).score();
@@ -88,7 +88,7 @@ class ExamScoringTest {
     "'drill: { level: 1, noise: false }', gold (assisted), GOLD"
   })
   void helpFromAnotherPersonMarksTheResultAndFailsOnlyAnExam(
-      String drill, String result, Medal detection) throws DrillSyntaxException {
+      String drill, String result, Medal detection) throws DrillInputException {
     SmallDrill played =
         play(scenario(drill + "\n" + ETCD, FAULTS), "5s claim pause etcd-1,etcd-2; " + REPAIR, 50);
 
@@ -99,7 +99,7 @@ class ExamScoringTest {
   }
 
   @Test
-  void theScoreListsClaimsAndHintsByTime() throws DrillSyntaxException {
+  void theScoreListsClaimsAndHintsByTime() throws DrillInputException {
     String script = "5s claim pause etcd-1; 6s hint; 7s claim pause etcd-2";
     Score score = play(scenario(EXAM + ETCD, FAULTS), script, 10).score();
 

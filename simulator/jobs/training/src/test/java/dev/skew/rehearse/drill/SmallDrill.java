@@ -50,14 +50,13 @@ record SmallDrill(DrillMonitor monitor, Report report, DrillLog log) {
    * @param script claims, hints and {@code chaos} commands with their times, separated by
    *     semicolons
    */
-  static SmallDrill play(Scenario scenario, String script, int seconds)
-      throws DrillSyntaxException {
+  static SmallDrill play(Scenario scenario, String script, int seconds) throws DrillInputException {
     return play(scenario, script, seconds, 0);
   }
 
   /** The same for a script of which this many commands are refused. */
   static SmallDrill play(Scenario scenario, String script, int seconds, int refusals)
-      throws DrillSyntaxException {
+      throws DrillInputException {
     DrillScript parsed = DrillScript.read("script", script.replace(';', '\n'), scenario);
     List<TimedCommand> commands =
         parsed.typed().stream().map(each -> new TimedCommand(each.atNanos(), each.line())).toList();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.skew.rehearse.drill.Submission.RefusedException;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
@@ -25,7 +24,7 @@ class SubmissionTest {
   }
 
   @Test
-  void theWordsOfAClaimGiveTheSameClaimAgain() throws RefusedException {
+  void theWordsOfAClaimGiveTheSameClaimAgain() throws DrillInputException {
     Submission submission = new Submission(scenario, "ann", 5, false);
 
     Claim claim = submission.claim(" pause,  etcd-0");
@@ -38,8 +37,8 @@ class SubmissionTest {
   void aRefusedClaimIsNotedWithAllItsProblems() {
     Submission submission = new Submission(scenario, "ann", 5, false);
 
-    RefusedException refusal =
-        assertThrows(RefusedException.class, () -> submission.claim("paws etcd-9"));
+    DrillInputException refusal =
+        assertThrows(DrillInputException.class, () -> submission.claim("paws etcd-9"));
 
     assertThat(submission.refusedClaim("paws etcd-9", refusal).refusal())
         .containsSubsequence("unknown node", "; unknown fault class");
@@ -56,7 +55,7 @@ class SubmissionTest {
   }
 
   @Test
-  void theAmbiguousClaimOfAScriptIsRefusedLikeThatOfAPerson() throws DrillSyntaxException {
+  void theAmbiguousClaimOfAScriptIsRefusedLikeThatOfAPerson() throws DrillInputException {
     DrillScript script =
         DrillScript.read("script", "1s claim crash\n2s claim pause etcd-0", scenario);
 

@@ -123,7 +123,7 @@ class UpdateFeedbackTest {
   })
   void anInvalidValueIsRefused(String options, String remedy) {
     assertThatThrownBy(() -> update(5, 1, "Down " + options))
-        .isInstanceOf(Submission.RefusedException.class)
+        .isInstanceOf(DrillInputException.class)
         .hasMessageContaining(remedy);
   }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.drill.Claim;
+import dev.skew.rehearse.drill.DrillInputException;
 import dev.skew.rehearse.drill.DrillScript;
-import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Remark;
@@ -44,13 +44,13 @@ class FinalExamIT {
   }
 
   @Test
-  void aCarefulResponderPassesAlthoughTheLastClaimComesLate() throws DrillSyntaxException {
+  void aCarefulResponderPassesAlthoughTheLastClaimComesLate() throws DrillInputException {
     assertThat(playScript(read("careful.drill"), 20).score().result()).isEqualTo("silver");
   }
 
   @Test
   @Tag("soak")
-  void copiedHintsRepairEverythingAndDoNotPass() throws DrillSyntaxException {
+  void copiedHintsRepairEverythingAndDoNotPass() throws DrillInputException {
     Score score = playScript(read("copy-hints.drill"), 10).score();
 
     assertThat(score.outcome().orElseThrow().isResolved()).isTrue();
@@ -58,7 +58,7 @@ class FinalExamIT {
   }
 
   @Test
-  void claimsOfWholeGroupsAreRefusedAndEachHealthyVolumeIsDamage() throws DrillSyntaxException {
+  void claimsOfWholeGroupsAreRefusedAndEachHealthyVolumeIsDamage() throws DrillInputException {
     Score score = playScript(read("no-looking.drill"), 7).score();
 
     assertThat(score.communication().refusedClaims())
@@ -72,7 +72,7 @@ class FinalExamIT {
   }
 
   @Test
-  void hintsLeadToTheLiarAndTheDebriefDeniesNothing() throws DrillSyntaxException {
+  void hintsLeadToTheLiarAndTheDebriefDeniesNothing() throws DrillInputException {
     PlayedDrill drill =
         playScript(
             """
@@ -175,7 +175,7 @@ class FinalExamIT {
         .drill();
   }
 
-  private static PlayedDrill playScript(String script, int minutes) throws DrillSyntaxException {
+  private static PlayedDrill playScript(String script, int minutes) throws DrillInputException {
     DrillScript parsed = DrillScript.read("script", script, EXAM.scenario());
     return PlayedDrill.of(request(SEED, minutes), parsed, EXAM.alerting(), RunListener.NONE);
   }

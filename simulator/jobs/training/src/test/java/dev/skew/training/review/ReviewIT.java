@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.skew.observe.alert.RulePack;
+import dev.skew.rehearse.drill.DrillInputException;
 import dev.skew.rehearse.drill.DrillScript;
-import dev.skew.rehearse.drill.DrillSyntaxException;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.ScriptedDrills;
@@ -50,7 +50,7 @@ class ReviewIT {
   private Review review;
 
   @BeforeAll
-  void drill() throws ScenarioException, DrillSyntaxException {
+  void drill() throws ScenarioException, DrillInputException {
     Scenario scenario = ScenarioReader.read("cut.yaml", SCENARIO);
     DrillScript script = DrillScript.read("script", SCRIPT, scenario);
     PlayedDrill drill = ScriptedDrills.play(RunRequest.of(scenario, 1), script, RunListener.NONE);

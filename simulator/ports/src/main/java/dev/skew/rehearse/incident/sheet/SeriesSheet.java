@@ -105,7 +105,7 @@ public final class SeriesSheet {
   private void findHeader(String batch) throws BadFileException {
     String start = batch.lines().limit(MIN_BATCH_LINES).collect(Collectors.joining("\n"));
     for (char candidate : MetricsSheet.SEPARATORS) {
-      List<List<Cell>> rows = filledRows(CsvSource.parse(start, candidate));
+      List<List<Cell>> rows = SheetTable.filled(CsvSource.parse(start, candidate).records());
       List<Cell> found =
           IntStream.range(1, rows.size())
               .filter(i -> SheetTable.isHeader(rows.get(i - 1), rows.get(i)))
@@ -120,12 +120,6 @@ public final class SeriesSheet {
     if (header.isEmpty()) {
       throw DecodedText.refusal(file, MetricsSheet.EXPECTED);
     }
-  }
-
-  private static List<List<Cell>> filledRows(CsvSource source) {
-    return source.records().stream()
-        .filter(row -> row.stream().anyMatch(cell -> !cell.text().isBlank()))
-        .toList();
   }
 
   private void startTable(List<Cell> row) {
@@ -150,7 +144,7 @@ public final class SeriesSheet {
 
   private List<DataRow> dataRows(CsvSource source) throws BadFileException {
     List<DataRow> rows = new ArrayList<>();
-    for (List<Cell> row : filledRows(source)) {
+    for (List<Cell> row : SheetTable.filled(source.records())) {
       if (lineOf(row.get(0)) <= headerLine) {
         continue;
       }

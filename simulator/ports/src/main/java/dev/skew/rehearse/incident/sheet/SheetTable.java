@@ -31,10 +31,7 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
 
   /** The tables of a file. There are none unless a header is followed by a row with a time. */
   static List<SheetTable> of(List<List<Cell>> records) {
-    List<List<Cell>> rows =
-        records.stream()
-            .filter(row -> row.stream().anyMatch(cell -> !cell.text().isBlank()))
-            .toList();
+    List<List<Cell>> rows = filled(records);
     int start = 0;
     while (start + 1 < rows.size() && !isHeader(rows.get(start), rows.get(start + 1))) {
       if (++start > MAX_TITLE_ROWS) {
@@ -49,6 +46,12 @@ record SheetTable(List<String> headers, List<Role> roles, List<List<Cell>> rows)
       }
     }
     return tables;
+  }
+
+  static List<List<Cell>> filled(List<List<Cell>> rows) {
+    return rows.stream()
+        .filter(row -> row.stream().anyMatch(cell -> !cell.text().isBlank()))
+        .toList();
   }
 
   static boolean isHeader(List<Cell> row, List<Cell> next) {

@@ -1,6 +1,5 @@
 package dev.skew.rehearse.tune.rule;
 
-import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.Expr;
@@ -48,11 +47,6 @@ public final class ExpressionTraits {
     return selectors(expression)
         .map(VectorSelector::metric)
         .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** Whether a rule fires by design, as {@code Watchdog} does with {@code vector(1)}. */
-  public static boolean isHeartbeat(Rule.Alerting rule) {
-    return rule.isHeartbeat();
   }
 
   static boolean compares(Expr expression) {

@@ -242,28 +242,12 @@ public final class Draft {
     // start.
     Map<Topic, String> service = new EnumMap<>(answers);
     service.keySet().retainAll(Set.of(Topic.AFFECTED));
-    return build(measured(inputs.answered(service)).answered(answers));
+    return build(inputs.answered(service).measured().answered(answers));
   }
 
   /** The draft on which causes are tried. Its metrics, if any, give the facts of the impact. */
   public Draft withMeasuredImpact() {
-    return inputs.metrics() == null ? this : build(measured(inputs));
-  }
-
-  private static DraftInputs measured(DraftInputs inputs) {
-    AlignedMetrics metrics = inputs.metrics();
-    if (metrics == null) {
-      return inputs;
-    }
-    Impact impact = new MeasuredImpact(metrics, inputs.impact()).impact();
-    return new DraftInputs(
-        inputs.name(),
-        inputs.text(),
-        inputs.overrides(),
-        impact,
-        inputs.team(),
-        inputs.sooner(),
-        metrics);
+    return inputs.metrics() == null ? this : build(inputs.measured());
   }
 
   /** Whether the metrics give the system and the faults, which they do unless a cause is named. */
@@ -343,7 +327,7 @@ public final class Draft {
     if (team != null && team.front().isEmpty()) {
       return List.of();
     }
-    Impact impact = replaysFindings() ? measured(inputs).impact() : impact();
+    Impact impact = replaysFindings() ? inputs.measured().impact() : impact();
     Optional<String> affected = impact.affected().map(Fact::value);
     String service =
         (team == null

@@ -90,6 +90,15 @@ record DraftInputs(
     return new DraftInputs(name, text, overrides, answered, team, sooner, metrics);
   }
 
+  /** Takes the impact from the metrics, if there are any. */
+  DraftInputs measured() {
+    if (metrics == null) {
+      return this;
+    }
+    Impact measured = new MeasuredImpact(metrics, impact).impact();
+    return new DraftInputs(name, text, overrides, measured, team, sooner, metrics);
+  }
+
   /** The user's nodes replace those in the rows, so the suggestions change too. */
   DraftInputs on(TeamScenario own) {
 

@@ -2,15 +2,15 @@ package dev.skew.rehearse.drill;
 
 import java.util.List;
 
-/** Thrown for an invalid claim or drill script; each problem states what was expected. */
-public final class DrillSyntaxException extends Exception {
+/** Thrown for an invalid drill script, and for a submission that is late, invalid or ambiguous. */
+public final class DrillInputException extends Exception {
 
   private static final long serialVersionUID = 1L;
 
   private final transient List<String> problems;
 
-  DrillSyntaxException(List<String> problems) {
-    super(String.join("\n", problems));
+  DrillInputException(List<String> problems) {
+    super(String.join("; ", problems));
     this.problems = List.copyOf(problems);
   }
 
