@@ -9,7 +9,7 @@ import dev.skew.judge.AlertCases
 import dev.skew.map.coverage.{CoverageMap, FaultResult}
 import dev.skew.map.coverage.FaultResult.Outcome
 import dev.skew.map.plan.TuningPlan
-import dev.skew.map.trial.{RoutineRates, Seeds}
+import dev.skew.map.trial.{RoutineRates, RunSources, Seeds}
 import dev.skew.runs.job.RunCache
 import dev.skew.testkit.Soak
 import java.util.Optional
@@ -96,7 +96,7 @@ class CoverageMapPropertiesIT extends SeededProperties {
         .onSystem(ruleSet, Optional.empty(), sections, system, true, RunCache.NONE)
         .only(named.asJava)
     private val setup = plan.setup(ruleSet, Seeds.of(1, 2)).rates(RoutineRates.parse("off"))
-    private val tuner = new Tuner(new Simulation, setup)
+    private val tuner = new Tuner(RunSources.of(new Simulation, RunCache.NONE), setup, Optional.empty())
 
     val ran = mutable.Set.empty[String]
     val announced = mutable.Set.empty[String]

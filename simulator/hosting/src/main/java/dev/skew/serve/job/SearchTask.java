@@ -2,7 +2,7 @@ package dev.skew.serve.job;
 
 import dev.skew.alerts.SearchJob;
 import dev.skew.alerts.SearchReport;
-import dev.skew.alerts.SearchRequest;
+import dev.skew.alerts.search.SearchRequest;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.runs.job.JobContext;
 import java.util.Optional;

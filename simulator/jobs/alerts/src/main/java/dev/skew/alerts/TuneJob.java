@@ -67,15 +67,6 @@ public final class TuneJob {
   /** The history that a review has loaded, and the terms with its answers. */
   private record Reviewed(History history, SearchPolicy policy) {}
 
-  /**
-   * Plans the runs.
-   *
-   * @throws BadInputException if the rules, a scenario or the name of a fault is invalid
-   */
-  public TuneJob(TuneRequest request) {
-    this(request, RunCache.NONE);
-  }
-
   /** Plans the runs with what a cache has kept of earlier plans. */
   public TuneJob(TuneRequest request, RunCache cache) {
     this.request = request;
@@ -155,14 +146,14 @@ public final class TuneJob {
               simulate(earlier, Version.EARLIER, context, listener).map().orElseThrow());
     }
     return TuneReport.of(
-            request.rules(),
-            tuning,
-            request.gate(),
-            plan(),
-            request.target().profile(),
-            request.effectiveRouting(),
-            wiring)
-        .withExamples(tuner.examples());
+        request.rules(),
+        tuning,
+        request.gate(),
+        plan(),
+        request.target().profile(),
+        request.effectiveRouting(),
+        wiring,
+        tuner.examples());
   }
 
   /** Does the runs that another process orders for the same request. */

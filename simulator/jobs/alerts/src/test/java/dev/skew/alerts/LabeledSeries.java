@@ -1,6 +1,6 @@
 package dev.skew.alerts;
 
-import dev.skew.history.load.HistoryFiles;
+import dev.skew.history.load.HistoryInputs;
 import dev.skew.history.load.HistoryRequest;
 import dev.skew.history.load.HistoryTime;
 import dev.skew.observe.time.TimeRange;
@@ -96,8 +96,8 @@ record LabeledSeries(
         .forEach(
             (at, value) ->
                 text.append("x ").append(value).append(' ').append(at / 1000).append('\n'));
-    return new HistoryRequest(
-        HistoryFiles.ofText("x.om", text + "# EOF\n"),
+    return HistoryInputs.request(
+        HistoryInputs.file("x.om", text + "# EOF\n"),
         Optional.empty(),
         Optional.empty(),
         incidents.stream()

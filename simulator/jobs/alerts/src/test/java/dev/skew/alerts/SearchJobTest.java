@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.alerts.search.PropertyKind;
 import dev.skew.alerts.search.SearchDocument;
+import dev.skew.alerts.search.SearchRequest;
 import dev.skew.runs.document.Printer;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;

@@ -107,7 +107,9 @@ class ThresholdAccuracyIT {
     RuleGroup written =
         RuleFile.read(
                 naive.name(),
-                RuleFileUpdater.of(List.of(naive), tuning).get(0).text(),
+                RuleFileUpdater.of(List.of(naive), tuning, new RuleChanges(tuning, List.of()))
+                    .get(0)
+                    .text(),
                 RuleFile.Dialect.DEFAULT)
             .groups()
             .get(0);

@@ -214,7 +214,8 @@ final class TuneCase {
             Seeds.of(1, seeds),
             new TuneRequest.NoiseSources(Optional.empty(), history, policy),
             options(),
-            OptionStyle.FIELDS));
+            OptionStyle.FIELDS),
+        RunCache.NONE);
   }
 
   /** Rates would ask for runs, so a history gets none unless something else asks. */

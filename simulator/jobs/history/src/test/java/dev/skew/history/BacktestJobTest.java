@@ -3,7 +3,7 @@ package dev.skew.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.history.backtest.EvaluationSettings;
-import dev.skew.history.load.HistoryFiles;
+import dev.skew.history.load.HistoryInputs;
 import dev.skew.history.load.HistoryRequest;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.input.RuleFiles;
@@ -49,8 +49,8 @@ class BacktestJobTest {
         receivers: [{name: pager, pagerduty_configs: [{routing_key: made-up}]}]
         """);
     HistoryRequest history =
-        new HistoryRequest(
-            HistoryFiles.ofText("dump.om", samples),
+        HistoryInputs.request(
+            HistoryInputs.file("dump.om", samples),
             Optional.empty(),
             Optional.empty(),
             List.of(new HistoryRequest.KnownIncident("exclude", "2d..1d")),
@@ -91,8 +91,8 @@ class BacktestJobTest {
               - {name: europe, pagerduty_configs: [{routing_key: made-up}]}
             """);
     HistoryRequest history =
-        new HistoryRequest(
-            HistoryFiles.ofText("dump.om", "up 0 1700000000\nup 0 1700000240\n# EOF\n"),
+        HistoryInputs.request(
+            HistoryInputs.file("dump.om", "up 0 1700000000\nup 0 1700000240\n# EOF\n"),
             Optional.empty(),
             Optional.empty(),
             List.of(),

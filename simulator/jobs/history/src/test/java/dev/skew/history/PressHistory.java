@@ -1,6 +1,6 @@
 package dev.skew.history;
 
-import dev.skew.history.load.HistoryFiles;
+import dev.skew.history.load.HistoryInputs;
 import dev.skew.history.load.HistoryRequest;
 import dev.skew.runs.job.OptionStyle;
 import java.util.Arrays;
@@ -94,8 +94,8 @@ public final class PressHistory {
   }
 
   public HistoryRequest request(List<String> incidents) {
-    return new HistoryRequest(
-        HistoryFiles.ofText("history.om", openMetrics()),
+    return HistoryInputs.request(
+        HistoryInputs.file("history.om", openMetrics()),
         Optional.empty(),
         Optional.empty(),
         incidents.stream()

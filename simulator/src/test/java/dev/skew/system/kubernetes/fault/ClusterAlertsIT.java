@@ -237,7 +237,7 @@ class ClusterAlertsIT {
   void aRuleOnRestartsInFiveMinutesMissesACrashLoop(Model model) {
     RuleSet rules = AlertCases.read(AlertCases.text("restart-window.rules.yml"), Routing.usual());
     TuningPlan plan =
-        TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, model)
+        TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, model, /* adopts= */ true)
             .only(List.of("pod-crash-loop"));
 
     Tuning tuning = Tunings.tune(plan.setup(rules, Seeds.of(1, 4)), "off");

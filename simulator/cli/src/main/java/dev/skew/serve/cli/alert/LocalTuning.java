@@ -28,10 +28,10 @@ final class LocalTuning implements FinishedTuning {
       TuneOutputs outputs,
       SimulationRunner runner,
       Console console) {
-    this.report = report.withTemplates(rules.templates());
+    this.report = report;
     this.rules = rules;
     this.edited =
-        outputs.writesRules() ? EditedRules.of(rules.sources(), this.report) : EditedRules.NONE;
+        outputs.writesRules() ? EditedRules.of(rules.sources(), report) : EditedRules.NONE;
     this.outputs = outputs;
     this.runner = runner;
     this.console = console;

@@ -207,7 +207,10 @@ public final class TuneCommand extends CliCommand {
 
   private LocalTuning local(TuneReport report, TeamFiles files, TuneInputs inputs) {
     return new LocalTuning(
-        report.with(commands(files, inputs.request()), files.used()),
+        report.with(
+            inputs.rules().templates(),
+            Optional.of(commands(files, inputs.request())),
+            files.used()),
         inputs.rules(),
         outputs,
         services.runner(),

@@ -2,10 +2,10 @@ package dev.skew.serve.cli.run;
 
 import dev.skew.alerts.SearchJob;
 import dev.skew.alerts.SearchReport;
-import dev.skew.alerts.SearchRequest;
 import dev.skew.alerts.search.Finding;
 import dev.skew.alerts.search.PropertyKind;
 import dev.skew.alerts.search.SearchDocument;
+import dev.skew.alerts.search.SearchRequest;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.runs.file.OutputFile;
 import dev.skew.runs.input.BadInputException;

@@ -2,8 +2,8 @@ package dev.skew.serve.http.job;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.alerts.SearchRequest;
 import dev.skew.alerts.search.PropertyKind;
+import dev.skew.alerts.search.SearchRequest;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;

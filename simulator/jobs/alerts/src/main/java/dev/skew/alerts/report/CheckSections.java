@@ -15,6 +15,7 @@ import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Code;
 import dev.skew.runs.document.Items;
+import dev.skew.runs.document.Limit;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
 import dev.skew.runs.document.Text;
@@ -23,11 +24,10 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** The sections of {@code skew check} about a set of rules. */
 record CheckSections(RuleFile rules, int alertCount, Adoption adoption, boolean isVerbose) {
-  private static final int MAX_SHOWN = 15;
+  private static final Limit LINES = new Limit(15);
 
   /** The groups of the text report, in order. */
   private enum Status {
@@ -166,10 +166,8 @@ record CheckSections(RuleFile rules, int alertCount, Adoption adoption, boolean 
   }
 
   private List<String> limited(List<String> lines) {
-    if (isVerbose || lines.size() <= MAX_SHOWN) {
-      return lines;
-    }
-    String more = "... and " + (lines.size() - MAX_SHOWN) + " more; see --verbose";
-    return Stream.concat(lines.stream().limit(MAX_SHOWN), Stream.of(more)).toList();
+    return LINES
+        .unless(isVerbose)
+        .shown(lines, hidden -> "... and " + hidden + " more; see --verbose");
   }
 }

@@ -37,12 +37,6 @@ public final class RuleFileUpdater {
 
   private RuleFileUpdater() {}
 
-  /** Edits files of which none is a Helm template. */
-  public static List<RuleSource> of(List<RuleSource> sources, Tuning tuning)
-      throws BadFileException {
-    return of(sources, tuning, new RuleChanges(tuning, List.of()));
-  }
-
   /**
    * Edits files whose alerts are those of the tuning, in the same order. The text of a Helm
    * template is not edited, but filled in with the changed values.

@@ -72,9 +72,7 @@ record Task(
 
   /** Adds the first of some lines, and the number of the others. */
   Task withFirst(List<Text> lines) {
-    int hidden = DETAILS.hidden(lines);
-    return with(DETAILS.shown(lines))
-        .with(hidden == 0 ? List.of() : List.of(Text.of("And %,d more.".formatted(hidden))));
+    return with(DETAILS.shown(lines, hidden -> Text.of("And %,d more.".formatted(hidden))));
   }
 
   /** Adds a sentence on each of the first failures. */

@@ -9,6 +9,7 @@ import dev.skew.map.report.MapText;
 import dev.skew.map.report.PreviewText;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.document.Items;
+import dev.skew.runs.document.Limit;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
 import java.util.Comparator;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
 /** What an edit has changed in the audit, the coverage map and the verdicts of a tuning. */
 public record TuneChanges(TuneReport before, TuneReport after) {
 
-  private static final int MAX_FAULTS = 12;
+  private static final Limit FAULTS = new Limit(12);
 
   /** Identifies a finding, although an edit may have moved it to another line. */
   private record Defect(String check, String file, String message) {
@@ -88,11 +89,7 @@ public record TuneChanges(TuneReport before, TuneReport after) {
                         .formatted(each.fault().headline(), each.name()));
 
     List<String> all = Stream.concat(changed, dropped).toList();
-    return all.size() <= MAX_FAULTS
-        ? all.stream()
-        : Stream.concat(
-            all.stream().limit(MAX_FAULTS),
-            Stream.of("And " + Sentences.count(all.size() - MAX_FAULTS, "more fault")));
+    return FAULTS.shown(all, hidden -> "And " + Sentences.count(hidden, "more fault")).stream();
   }
 
   /** A newly planned fault is worth a line only if it may be a gap, which a map's changes show. */

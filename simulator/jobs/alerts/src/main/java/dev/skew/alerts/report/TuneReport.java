@@ -71,7 +71,8 @@ public record TuneReport(
       Optional<TuningPlan> plan,
       MonitoringProfile profile,
       Routing routing,
-      Optional<WiringReport> wiring) {
+      Optional<WiringReport> wiring,
+      Map<String, TuningTrial> examples) {
     List<UntestedRule> untested = UntestedRules.in(file, tuning, plan);
     TuningGate check = new TuningGate(gate, tuning, untested);
     List<Requirement.RequirementResult> results =
@@ -95,14 +96,15 @@ public record TuneReport(
             ? Optional.empty()
             : ProfileProposal.find(file.groups(), profile),
         Optional.empty(),
-        Map.of(),
+        examples,
         wiring,
         List.of(),
         FilesUsed.NONE);
   }
 
   /** The report with what only the caller of the job knows. */
-  public TuneReport with(MapCommands other, FilesUsed used) {
+  public TuneReport with(
+      List<ChartTemplate> charts, Optional<MapCommands> mapCommands, FilesUsed used) {
     return new TuneReport(
         file,
         findings,
@@ -112,45 +114,11 @@ public record TuneReport(
         plan,
         unsimulated,
         proposal,
-        Optional.of(other),
+        mapCommands,
         examples,
         wiring,
-        templates,
+        charts,
         used);
-  }
-
-  public TuneReport withExamples(Map<String, TuningTrial> runs) {
-    return new TuneReport(
-        file,
-        findings,
-        tuning,
-        gateResults,
-        isRouted,
-        plan,
-        unsimulated,
-        proposal,
-        commands,
-        runs,
-        wiring,
-        templates,
-        filesUsed);
-  }
-
-  public TuneReport withTemplates(List<ChartTemplate> others) {
-    return new TuneReport(
-        file,
-        findings,
-        tuning,
-        gateResults,
-        isRouted,
-        plan,
-        unsimulated,
-        proposal,
-        commands,
-        examples,
-        wiring,
-        others,
-        filesUsed);
   }
 
   /** How the recommendations are written. */

@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.runs.input.BadInputException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Builds the properties of a search request for a scenario. */
-record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate template) {
+record PropertyFactory(SearchRequest request, Scenario scenario, ScenarioTemplate template) {
 
   /** The time to detect that earns gold in a drill. */
   private static final Duration GOLD = Duration.ofMinutes(2);
@@ -46,7 +47,7 @@ record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate t
           List.of(
               new SafetyProperty(List.of(), List.of(Invariant.ACKNOWLEDGED_WRITES), Map.of()),
               new PagingProperty(GOLD, noise));
-      case ALERT -> List.of(new PagingProperty(request.grace(), noise));
+      case ALERT -> List.of(new PagingProperty(request.alerting().grace(), noise));
     };
   }
 
@@ -90,25 +91,25 @@ record PropertyFactory(SearchSpec request, Scenario scenario, ScenarioTemplate t
   }
 
   /** Rejects properties that can never be violated, or always are. */
-  void requireFalsifiable() throws NothingToSearchException {
-    boolean needsPager = request.properties().stream().anyMatch(PropertyKind::needsPager);
+  void requireFalsifiable() {
+    boolean needsPager = SearchRequest.concernsPaging(request.properties());
     if (needsPager
-        && (request.routing().isEmpty() || request.rules().isEmpty())
+        && (request.alerting().routing().isEmpty() || request.rules().isEmpty())
         && !hasPagingAlert()) {
-      throw new NothingToSearchException(
-          request.rulesName()
+      throw new BadInputException(
+          request.alerting().name().orElse("the built-in rules")
               + ": no alert has a paging severity, so every outage would be a blind spot; set"
               + " severity: page on at least one alert");
     }
     if (needsPager && scenario.workloads().isEmpty()) {
-      throw new NothingToSearchException(
+      throw new BadInputException(
           request.file()
               + ": no workloads, so the SLO cannot be measured; add a workload or use "
               + "--promise invariant");
     }
     if (request.properties().equals(Set.of(PropertyKind.SERVICE_LEVEL))
         && expectations(/* ofInvariants= */ false).isEmpty()) {
-      throw new NothingToSearchException(
+      throw new BadInputException(
           request.file()
               + ": no service-level expectation to check; add one under expect, such as { "
               + "measure: longest-outage, comparator: at-most, value: 30s }");

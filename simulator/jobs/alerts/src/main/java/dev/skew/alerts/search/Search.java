@@ -13,6 +13,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.SimulationRunner;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.parallel.Workers;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class Search {
   /** The time within which a new cluster elects its first leader. */
   private static final Duration STARTUP = Duration.ofSeconds(5);
 
-  private final SearchSpec request;
+  private final SearchRequest request;
   private final Scenario scenario;
   private final PropertyFactory factory;
   private final ScenarioTemplate template;
@@ -59,21 +60,21 @@ public final class Search {
   private int completedRuns;
   private int failedRuns;
 
-  private Search(
-      SearchSpec request, Scenario scenario, SimulationRunner simulation, Workers workers)
-      throws NothingToSearchException, BadFileException {
+  private Search(SearchRequest request, SimulationRunner simulation, Workers workers)
+      throws BadFileException {
     this.request = request;
-    this.scenario = scenario;
-    this.template = ScenarioTemplate.of(request.file(), request.text(), scenario);
+    this.scenario = request.scenario().scenario();
+    this.template = ScenarioTemplate.of(request.file(), request.scenario().text(), scenario);
     Assumptions.paragraph(Assumptions.withoutTimeline(scenario)).ifPresent(warnings::add);
     this.factory = new PropertyFactory(request, scenario, template);
     factory.requireFalsifiable();
     List<FaultKind> kinds = FaultCandidates.of(scenario);
     if (kinds.isEmpty()) {
-      throw new NothingToSearchException(
+      throw new BadInputException(
           request.file() + ": no fault targets; add a node that is not a client");
     }
-    AlertingConfig alerting = new AlertingConfig(request.rules(), List.of(), request.routing());
+    AlertingConfig alerting =
+        new AlertingConfig(request.rules(), List.of(), request.alerting().routing());
     this.runner = new TrialRunner(simulation, alerting, scenario.monitoring());
     this.workers = workers;
     this.seconds = Math.toIntExact(Math.max(1, scenario.duration().toSeconds()));
@@ -92,24 +93,23 @@ public final class Search {
    *
    * @param scenario parsed from the request's text
    * @param shouldContinue called periodically with the partial result; false stops the search
-   * @throws NothingToSearchException if no schedule can violate a property, or one is violated
-   *     without faults
+   * @throws BadInputException if no schedule can violate a property, or one is violated without
+   *     faults
    */
   public static SearchResult run(
-      SearchSpec request,
-      Scenario scenario,
+      SearchRequest request,
       SimulationRunner runner,
       Workers workers,
       Predicate<SearchResult> shouldContinue)
-      throws NothingToSearchException, BadFileException {
-    Search search = new Search(request, scenario, runner, workers);
+      throws BadFileException {
+    Search search = new Search(request, runner, workers);
     search.checkBaseline();
     search.run(shouldContinue);
     return search.result();
   }
 
   /** Runs a few fault-free schedules, which identify noisy alerts and must violate nothing. */
-  private void checkBaseline() throws NothingToSearchException {
+  private void checkBaseline() {
     List<Supplier<SearchTrial>> tasks = new ArrayList<>();
     for (int i = 0; i < BASELINE_SEEDS; i++) {
       Schedule baseline = new Schedule(template, request.seed() + i, seconds, List.of());
@@ -134,7 +134,7 @@ public final class Search {
       retainBlindAlerts(trial);
       for (SearchProperty property : properties) {
         for (PropertyViolation violation : property.violations(trial)) {
-          throw new NothingToSearchException(
+          throw new BadInputException(
               ("%s: a property is violated with no fault injected (seed %d): %s; fix the "
                       + "scenario, or choose another --promise if the expectation depends on the "
                       + "scenario's timeline")
@@ -173,11 +173,10 @@ public final class Search {
             <= replaced.plusMillis(intervalMillis).toNanos();
   }
 
-  private void requireTested(SearchTrial trial) throws NothingToSearchException {
+  private void requireTested(SearchTrial trial) {
     for (ExpectationResult each : trial.report().expectations()) {
       if (each.untested()) {
-        throw new NothingToSearchException(
-            request.file() + ": " + each.what() + ": " + each.detail());
+        throw new BadInputException(request.file() + ": " + each.what() + ": " + each.detail());
       }
     }
   }

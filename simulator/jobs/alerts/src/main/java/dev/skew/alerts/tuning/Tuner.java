@@ -8,6 +8,7 @@ import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.MapPreview;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.map.coverage.SymptomRule;
+import dev.skew.map.drawing.MapDrawing;
 import dev.skew.map.plan.SampledRules;
 import dev.skew.map.plan.SystemPlanner;
 import dev.skew.map.plan.TuningPlan;
@@ -35,11 +36,9 @@ import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.UnsentRules;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.RuleView;
-import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.rehearse.tune.rule.Candidates;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.runs.job.JobObserver;
-import dev.skew.runs.job.RunCache;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -91,10 +90,10 @@ public final class Tuner {
     this.filled = AddedHistory.to(setup);
     Optional<SystemPlanner> own = setup.plan().flatMap(TuningPlan::systemPlanner);
     this.symptoms =
-        own.map(each -> MapAnalysis.symptomRules(each, setup.adoption(), setup.ruleSet()))
+        own.map(each -> MapDrawing.symptomRules(each, setup.adoption(), setup.ruleSet()))
             .orElse(List.of());
     List<RuleGroup> builtIn = own.isPresent() ? symptomGroups() : suggestible();
-    evaluators.add(evaluator(setup.ruleSet(), true, setup.untested(), setup.adopted()));
+    evaluators.add(evaluator(setup.ruleSet(), true, setup::untested, setup.adopted()));
     evaluators.add(
         evaluator(
             RuleSet.of(builtIn, setup.ruleSet().routing().withUnsent(UnsentRules.NONE)),
@@ -108,7 +107,7 @@ public final class Tuner {
     evaluators.add(repairs.evaluator());
     setup
         .old()
-        .ifPresent(old -> evaluators.add(evaluator(old, false, setup.untested(), setup.adopted())));
+        .ifPresent(old -> evaluators.add(evaluator(old, false, setup::untested, setup.adopted())));
     this.runner = new TrialRunner(sources, List.copyOf(evaluators), this::isLeftOut);
     this.waitingSteps = new WaitingSteps(sources, filled.experiments(), setup.ruleSet().groups());
 
@@ -118,11 +117,6 @@ public final class Tuner {
     this.routineRuns = routineTrials().size();
     batch(map.map(each -> each.takeDue(outcomes)).orElse(trials));
     this.history = recorded.map(each -> HistoryEvidence.of(each, evaluators, setup));
-  }
-
-  /** A tuner that simulates every run. */
-  public Tuner(SimulationRunner simulation, TuningSetup setup) {
-    this(RunSources.of(simulation, RunCache.NONE), setup, Optional.empty());
   }
 
   private boolean isLeftOut(Rule.Alerting version, TuningTrial trial) {

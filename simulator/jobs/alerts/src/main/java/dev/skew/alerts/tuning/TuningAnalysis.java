@@ -12,6 +12,7 @@ import dev.skew.judge.setting.Tiers;
 import dev.skew.map.coverage.Completion;
 import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.SymptomRule;
+import dev.skew.map.drawing.MapDrawing;
 import dev.skew.map.plan.QueueProducts;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.plan.TuningSetup;
@@ -68,7 +69,7 @@ final class TuningAnalysis {
   private final Optional<History> history;
   private final Repairs repairs;
   private final List<RuleRuns> rules;
-  private final Optional<MapAnalysis> maps;
+  private final Optional<MapDrawing> maps;
   private final Map<Integer, HistoryStudy> studies;
 
   /** The outcomes of the simulated runs, and what any history shows. */
@@ -108,8 +109,18 @@ final class TuningAnalysis {
                     plan.systemPlanner()
                         .map(
                             own ->
-                                new MapAnalysis(
+                                new MapDrawing(
                                     plan, own, symptoms, outcomes, evidence.completion())));
+  }
+
+  private Optional<CoverageMap> mapOf(JudgedRules version) {
+    return maps.map(
+        each ->
+            each.of(
+                version.ruleSet(),
+                version.runs(),
+                version.simulated(),
+                version::isRefutedByHistory));
   }
 
   private JudgedRules judged(int index) {
@@ -130,7 +141,7 @@ final class TuningAnalysis {
         isPartial ? results().stream().map(RuleTuning::unfinished).toList() : results();
     Optional<JudgedRules> old =
         evaluators.size() > RuleRuns.OLD ? Optional.of(judged(RuleRuns.OLD)) : Optional.empty();
-    Optional<CoverageMap> map = maps.map(each -> each.of(judged));
+    Optional<CoverageMap> map = mapOf(judged);
     List<Tuning.GroupResult> groups =
         new GroupAnalysis(judged, old, results, outcomes, setup.plan(), advisor(map)).groups();
     List<Addition> additions = groups.stream().flatMap(each -> each.additions().stream()).toList();
@@ -165,7 +176,7 @@ final class TuningAnalysis {
                 QueueProducts.sentences(setup, judged.adoption()).stream())
             .toList(),
         map,
-        old.flatMap(each -> maps.map(analysis -> analysis.of(each))),
+        old.flatMap(this::mapOf),
         judged.study());
   }
 

@@ -128,8 +128,7 @@ class RuleFileUpdaterTest {
             "r.yml");
 
     String updated =
-        RuleFileUpdater.of(
-                List.of(new RuleSource("r.yml", text)), tuning(List.of(), List.of(addition)))
+        updated(List.of(new RuleSource("r.yml", text)), tuning(List.of(), List.of(addition)))
             .get(0)
             .text();
 
@@ -194,9 +193,7 @@ class RuleFileUpdaterTest {
               List.of(),
               Optional.empty()));
     }
-    return RuleFileUpdater.of(List.of(new RuleSource("r.yml", text)), tuning(rules, List.of()))
-        .get(0)
-        .text();
+    return updated(List.of(new RuleSource("r.yml", text)), tuning(rules, List.of())).get(0).text();
   }
 
   private static RuleFile read(String text) throws BadFileException {
@@ -227,5 +224,10 @@ class RuleFileUpdaterTest {
         Optional.empty(),
         Optional.empty(),
         Optional.empty());
+  }
+
+  private static List<RuleSource> updated(List<RuleSource> sources, Tuning tuning)
+      throws BadFileException {
+    return RuleFileUpdater.of(sources, tuning, new RuleChanges(tuning, List.of()));
   }
 }

@@ -6,6 +6,7 @@ import dev.skew.alerts.tuning.Tuner;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.map.plan.TuningSetup;
 import dev.skew.map.trial.Experiment;
+import dev.skew.map.trial.RunSources;
 import dev.skew.map.trial.Seeds;
 import dev.skew.map.trial.TuningTrial;
 import dev.skew.observe.alert.RuleFile;
@@ -15,6 +16,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.runs.job.RunCache;
 import dev.skew.testkit.Checkout;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,8 +71,9 @@ class TrialScenarioIT {
             "groups: [{name: g, rules: [{alert: A, expr: up == 0}]}]",
             RuleFile.Dialect.DEFAULT);
     return new Tuner(
-        new Simulation(),
-        TuningSetup.of(RuleSet.of(rules, Routing.usual()), List.of(experiment), Seeds.of(1, 2)));
+        RunSources.of(new Simulation(), RunCache.NONE),
+        TuningSetup.of(RuleSet.of(rules, Routing.usual()), List.of(experiment), Seeds.of(1, 2)),
+        Optional.empty());
   }
 
   private static void assertWritten(String base, TuningTrial trial) throws ScenarioException {

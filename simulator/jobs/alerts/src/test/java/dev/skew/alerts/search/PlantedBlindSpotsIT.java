@@ -7,6 +7,8 @@ import dev.skew.observe.alert.RuleFile;
 import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.job.OptionStyle;
 import dev.skew.runs.parallel.Workers;
 import dev.skew.testkit.Checkout;
 import dev.skew.testkit.Soak;
@@ -50,7 +52,7 @@ class PlantedBlindSpotsIT {
   @ParameterizedTest
   @MethodSource("planted")
   void blindSpotIsFoundAndMinimized(String name)
-      throws IOException, BadFileException, ScenarioException, NothingToSearchException {
+      throws IOException, BadFileException, ScenarioException {
     SearchResult result = search(name);
 
     assertThat(result.findings())
@@ -59,23 +61,26 @@ class PlantedBlindSpotsIT {
   }
 
   private static SearchResult search(String name)
-      throws IOException, BadFileException, ScenarioException, NothingToSearchException {
+      throws IOException, BadFileException, ScenarioException {
     String rules = Files.readString(RULES.resolve(name + ".yml"));
     String text = Files.readString(SCENARIOS.resolve("plain-cluster.yaml"));
-    SearchSpec request =
-        new SearchSpec(
-            "plain-cluster.yaml",
-            text,
+    SearchRequest request =
+        new SearchRequest(
+            new ScenarioFile(
+                Path.of("plain-cluster.yaml"),
+                text,
+                ScenarioReader.read("plain-cluster.yaml", text)),
             Set.of(PropertyKind.ALERT),
-            RuleFile.read(name, rules, RuleFile.Dialect.DEFAULT).groups(),
-            name,
-            Duration.ofMinutes(2),
+            new SearchRequest.Alerting(
+                RuleFile.read(name, rules, RuleFile.Dialect.DEFAULT).groups(),
+                Optional.of(name),
+                Optional.empty(),
+                Duration.ofMinutes(2)),
             RUNS,
             1,
-            Optional.empty());
+            OptionStyle.FLAGS);
     return Search.run(
         request,
-        ScenarioReader.read("plain-cluster.yaml", text),
         new Simulation(),
         Workers.CALLER,
         soFar -> soFar.findings().stream().noneMatch(Finding::isMinimal));

@@ -10,8 +10,11 @@ import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.runs.input.ScenarioFile;
+import dev.skew.runs.job.OptionStyle;
 import dev.skew.runs.parallel.Workers;
 import dev.skew.testkit.Soak;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -129,24 +132,21 @@ class SearchIT {
   }
 
   private static SearchResult search(String text, Workers workers)
-      throws ScenarioException, BadFileException, NothingToSearchException {
+      throws ScenarioException, BadFileException {
     return search(text, PropertyKind.SERVICE_LEVEL, Soak.ENABLED ? 32 : 8, workers);
   }
 
   private static SearchResult search(String text, PropertyKind property, int runs, Workers workers)
-      throws ScenarioException, BadFileException, NothingToSearchException {
-    SearchSpec request =
-        new SearchSpec(
-            "small.yaml",
-            text,
+      throws ScenarioException, BadFileException {
+    SearchRequest request =
+        new SearchRequest(
+            new ScenarioFile(Path.of("small.yaml"), text, ScenarioReader.read("small.yaml", text)),
             Set.of(property),
-            List.of(),
-            "",
-            Duration.ofMinutes(2),
+            new SearchRequest.Alerting(
+                List.of(), Optional.empty(), Optional.empty(), Duration.ofMinutes(2)),
             runs,
             1,
-            Optional.empty());
-    return Search.run(
-        request, ScenarioReader.read("small.yaml", text), new Simulation(), workers, soFar -> true);
+            OptionStyle.FLAGS);
+    return Search.run(request, new Simulation(), workers, soFar -> true);
   }
 }

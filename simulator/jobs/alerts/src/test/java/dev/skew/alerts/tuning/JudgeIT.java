@@ -200,7 +200,12 @@ class JudgeIT {
   private static Stream<DynamicTest> verdicts(String faults, String table) {
     return verdicts(
         rules ->
-            TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT)
+            TuningPlan.of(
+                    rules,
+                    Optional.empty(),
+                    MonitoringProfile.DEFAULT,
+                    Model.DEFAULT,
+                    /* adopts= */ true)
                 .only(List.of(faults.split(",", -1)))
                 .setup(rules, Seeds.of(1, 2)),
         table);

@@ -7,8 +7,10 @@ import dev.skew.history.threshold.Studies;
 import dev.skew.judge.AlertCases;
 import dev.skew.map.plan.TuningPlan;
 import dev.skew.map.plan.TuningSetup;
+import dev.skew.map.trial.Evaluators;
 import dev.skew.map.trial.RuleEvaluator;
 import dev.skew.map.trial.RuleRuns;
+import dev.skew.map.trial.RunSources;
 import dev.skew.map.trial.Score;
 import dev.skew.map.trial.Seeds;
 import dev.skew.map.trial.TrialOutcome;
@@ -16,6 +18,7 @@ import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.runs.job.RunCache;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
@@ -82,11 +85,13 @@ class RuleAdvisorTest {
 
   private static JudgedRules afterOneRun(RuleSet rules) {
     TuningPlan plan =
-        TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+        TuningPlan.of(
+            rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT, /* adopts= */ true);
     TuningSetup setup = TuningSetup.of(rules, plan.experiments(), Seeds.of(1, 2)).planned(plan);
-    Tuner tuner = new Tuner(new Simulation(), setup);
+    Tuner tuner =
+        new Tuner(RunSources.of(new Simulation(), RunCache.NONE), setup, Optional.empty());
     TrialOutcome outcome = tuner.run(tuner.next().get(0));
-    RuleEvaluator evaluator = RuleEvaluator.of(rules, true, each -> Optional.empty());
+    RuleEvaluator evaluator = Evaluators.of(rules, true, each -> Optional.empty());
     return JudgedRules.of(
         rules, RuleRuns.of(evaluator, RuleRuns.TUNED, List.of(outcome)), setup, Optional.empty());
   }

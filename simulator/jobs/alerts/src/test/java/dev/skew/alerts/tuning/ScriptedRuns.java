@@ -4,6 +4,7 @@ import dev.skew.history.threshold.HistoryStudy;
 import dev.skew.judge.AlertCases;
 import dev.skew.map.plan.TuningSetup;
 import dev.skew.map.trial.ConditionPeriod;
+import dev.skew.map.trial.Evaluators;
 import dev.skew.map.trial.Experiment;
 import dev.skew.map.trial.Observation;
 import dev.skew.map.trial.RuleEvaluator;
@@ -35,7 +36,7 @@ record ScriptedRuns(RuleSet rules, double idlePeak, double faultPeak) {
   JudgedRules judgedWith(HistoryStudy study) {
     TuningSetup setup = Tunings.setup(rules, AlertCases.scenario("outage.yaml"), 2);
     Experiment experiment = setup.experiments().get(0);
-    RuleEvaluator evaluator = RuleEvaluator.of(rules, true, each -> Optional.empty());
+    RuleEvaluator evaluator = Evaluators.of(rules, true, each -> Optional.empty());
     List<TrialOutcome> outcomes =
         Stream.concat(
                 experiment.trials(1, 1, false).stream(), experiment.trials(2, 2, true).stream())

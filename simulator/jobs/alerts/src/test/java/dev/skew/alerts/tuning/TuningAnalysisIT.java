@@ -118,7 +118,12 @@ class TuningAnalysisIT {
     RuleSet ruleSet = read(rules, Routing.usual());
     Tuning tuning = tune(setup(ruleSet, OUTAGE.withHistory(Duration.ofDays(1)), 2), "off");
     TuningPlan plan =
-        TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+        TuningPlan.of(
+            ruleSet,
+            Optional.empty(),
+            MonitoringProfile.DEFAULT,
+            Model.DEFAULT,
+            /* adopts= */ true);
 
     assertThat(tuning.rules().get(0).silence().orElseThrow().describe())
         .startsWith("not tested: value reached 0.99")

@@ -54,7 +54,8 @@ class RuleViewTest {
             RuleSet.of(rules, Routing.usual()),
             Optional.empty(),
             MonitoringProfile.DEFAULT,
-            Model.DEFAULT);
+            Model.DEFAULT,
+            /* adopts= */ true);
     Adoption adoption = plan.adoption();
     TuningTrial trial =
         plan.experiments().stream()

@@ -125,7 +125,12 @@ class AlertBugsIT {
             Routing.usual());
     Tuning tuning =
         Tunings.tune(
-            TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT)
+            TuningPlan.of(
+                    rules,
+                    Optional.empty(),
+                    MonitoringProfile.DEFAULT,
+                    Model.DEFAULT,
+                    /* adopts= */ true)
                 .only(faults.isEmpty() ? List.of() : List.of(faults.split(",", -1)))
                 .setup(rules, Seeds.of(1, 2)),
             rates);

@@ -50,7 +50,12 @@ class FreshRestartsIT {
     assumeTrue(Files.exists(file), "set SKEW_MONITORING_FILES to the public monitoring files");
     RuleSet ruleSet = AlertCases.read(Files.readString(file), Routing.usual());
     TuningPlan plan =
-        TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+        TuningPlan.of(
+            ruleSet,
+            Optional.empty(),
+            MonitoringProfile.DEFAULT,
+            Model.DEFAULT,
+            /* adopts= */ true);
 
     Tuning tuning = Tunings.tune(plan.setup(ruleSet, Seeds.of(1, TuningPlan.DEFAULT_SEEDS)));
 

@@ -26,7 +26,12 @@ class HeartbeatTuningTest {
             "{alert: EachRow, expr: '" + AGE + " > 30', for: 1m}",
             "{alert: NewestRow, expr: 'min without (server_id) (" + AGE + ") > 30', for: 1m}");
     TuningPlan plan =
-        TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT)
+        TuningPlan.of(
+                ruleSet,
+                Optional.empty(),
+                MonitoringProfile.DEFAULT,
+                Model.DEFAULT,
+                /* adopts= */ true)
             .only(List.of("mysql-primary-frozen"));
 
     List<Tuning.RuleTuning> rules =

@@ -39,7 +39,8 @@ public final class Tunings {
   }
 
   public static Tuning tune(TuningSetup setup) {
-    return finish(new Tuner(new Simulation(), setup));
+    return finish(
+        new Tuner(RunSources.of(new Simulation(), RunCache.NONE), setup, Optional.empty()));
   }
 
   public static Tuning tune(TuningSetup setup, Tuner.Recorded history, String rates) {

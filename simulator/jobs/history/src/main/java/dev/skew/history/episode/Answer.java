@@ -58,10 +58,9 @@ public record Answer(
 
   /** Takes the sign that turns the levels of the rule into its values. */
   boolean isAbout(RuleEpisode episode, int sign) {
-    TimeRange active = new TimeRange(episode.onsetMillis(), episode.range().toMillis());
     return labels.names().stream()
             .allMatch(name -> labels.get(name).equals(episode.alert().get(name)))
-        && during.map(each -> each.millisWithin(active) > 0).orElse(true)
+        && during.map(each -> each.millisWithin(episode.activeTime()) > 0).orElse(true)
         && likeness.fits(episode, sign * episode.peak());
   }
 }

@@ -20,9 +20,8 @@ record IncidentLinks(List<Episode> listed, ScopeLabels scope) {
 
   /** The incidents that concern the alert of an episode, and in which it was firing. */
   List<Episode> overlapping(RuleEpisode episode) {
-    TimeRange active = new TimeRange(episode.onsetMillis(), episode.range().toMillis());
     return listed.stream()
-        .filter(each -> each.window().millisWithin(active) > 0)
+        .filter(each -> each.window().millisWithin(episode.activeTime()) > 0)
         .filter(each -> episode.firingTimes().millisWithin(each.window()) > 0)
         .filter(each -> each.concerns(scope.complete(episode.alert())))
         .toList();

@@ -93,4 +93,9 @@ public final class RuleEpisode {
   public TimeRanges firingTimes() {
     return new TimeRanges(firings.stream().map(Firing::range).toList());
   }
+
+  /** From the onset to the end of the last firing. */
+  public TimeRange activeTime() {
+    return new TimeRange(onsetMillis(), range().toMillis());
+  }
 }

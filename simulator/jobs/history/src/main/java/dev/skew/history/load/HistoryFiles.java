@@ -1,7 +1,5 @@
 package dev.skew.history.load;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.skew.kernel.text.Listing;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.incident.metrics.MetricsFiles;
@@ -49,10 +47,6 @@ public record HistoryFiles(List<Input> inputs) implements HistorySource {
             .<Input>map(
                 each -> new Upload(each.getKey(), ByteBuffer.wrap(each.getValue()), maxChars))
             .toList());
-  }
-
-  public static HistoryFiles ofText(String name, String text) {
-    return ofUploads(List.of(Map.entry(name, text.getBytes(UTF_8))));
   }
 
   String name() {

@@ -61,24 +61,6 @@ public record HistoryRequest(
     }
   }
 
-  /** A request in UTC, without documents. */
-  public HistoryRequest(
-      HistorySource source,
-      Optional<String> from,
-      Optional<String> to,
-      List<KnownIncident> incidents,
-      boolean usesRecorded,
-      OptionStyle style) {
-    this(
-        source,
-        from,
-        to,
-        Optional.empty(),
-        new Incidents(incidents, List.of(), List.of(), List.of()),
-        usesRecorded,
-        style);
-  }
-
   /** Whether it names any incident, apart from maintenance and the entries of a pager's log. */
   public boolean listsIncidents() {
     return incidents.documented().stream().anyMatch(Episode::isHarmful)

@@ -281,11 +281,7 @@ public final class BacktestDocument {
   }
 
   private <T> List<String> lines(List<T> items, Function<T, String> text) {
-    List<String> lines = new ArrayList<>(limit.shown(items).stream().map(text).toList());
-    if (limit.hidden(items) > 0) {
-      lines.add(more(limit.hidden(items)));
-    }
-    return lines;
+    return limit.shown(items.stream().map(text).toList(), BacktestDocument::more);
   }
 
   private static String more(int hidden) {

@@ -18,11 +18,7 @@ public record ProbableIncident(TimeRange range, String rule) {
     return rule.marks().undecided(/* isRecurring= */ false).stream()
         .map(MarkedEpisode::episode)
         .filter(each -> each.peak() >= weakest)
-        .map(
-            each ->
-                new ProbableIncident(
-                    new TimeRange(each.onsetMillis(), each.range().toMillis()),
-                    rule.result().rule().name()))
+        .map(each -> new ProbableIncident(each.activeTime(), rule.result().rule().name()))
         .toList();
   }
 

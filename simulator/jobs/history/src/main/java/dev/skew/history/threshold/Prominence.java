@@ -1,6 +1,5 @@
 package dev.skew.history.threshold;
 
-import dev.skew.history.episode.MarkedEpisode;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeRange;
@@ -47,16 +46,13 @@ final class Prominence {
     this.cut = cut;
     TimeRange whole = context.history().range();
     TimeRanges wanted =
-        new TimeRanges(context.marks().wanted().stream().map(Prominence::activeTime).toList());
+        new TimeRanges(
+            context.marks().wanted().stream().map(each -> each.episode().activeTime()).toList());
     this.outside =
         TimeRanges.of(whole).minus(context.history().incidents().excused()).minus(wanted);
     this.inIncidents = Stream.generate(Extent::new).limit(incidents.size()).toList();
     this.byHour = Stream.generate(Extent::new).limit(whole.millis() / HOUR_MILLIS + 1).toList();
     tracks.forEach(this::scan);
-  }
-
-  private static TimeRange activeTime(MarkedEpisode marked) {
-    return new TimeRange(marked.episode().onsetMillis(), marked.episode().range().toMillis());
   }
 
   private void scan(Track track) {

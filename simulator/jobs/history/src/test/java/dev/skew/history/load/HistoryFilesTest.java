@@ -88,7 +88,7 @@ class HistoryFilesTest {
 
   private static Series onlySeries(String text) {
     List<Series> all =
-        HistoryFiles.ofText("f", text)
+        HistoryInputs.file("f", text)
             .read(MemoryLimit.ofHeap())
             .select(List.of(), 0, Long.MAX_VALUE);
     assertThat(all).hasSize(1);

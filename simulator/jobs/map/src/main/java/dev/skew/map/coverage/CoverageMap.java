@@ -140,14 +140,6 @@ public record CoverageMap(
     return failures().stream().flatMap(each -> each.catchers().stream()).distinct().toList();
   }
 
-  /**
-   * The failures that hurt users, each in its largest size. Smaller sizes only show where a
-   * threshold lies.
-   */
-  public List<Failure> largest() {
-    return largestAmong(harmful());
-  }
-
   public static List<Failure> largestAmong(List<Failure> failures) {
     Map<String, Failure> byFamily = new LinkedHashMap<>();
     for (Failure each : failures) {

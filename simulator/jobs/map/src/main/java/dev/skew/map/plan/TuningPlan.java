@@ -64,18 +64,9 @@ public final class TuningPlan {
   }
 
   /**
-   * Plans the runs. The plan is empty if no rule can be tested.
+   * Plans the runs on the built-in systems. The plan is empty if no rule can be tested.
    *
    * @param against earlier rules; their systems are included, so that deleting a rule shows up
-   */
-  public static TuningPlan of(
-      RuleSet ruleSet, Optional<RuleSet> against, MonitoringProfile profile, Model model) {
-    return of(ruleSet, against, profile, model, /* adopts= */ true);
-  }
-
-  /**
-   * Plans the runs on the built-in systems.
-   *
    * @param adopts whether the names that the rules select are adopted
    */
   public static TuningPlan of(
@@ -355,9 +346,7 @@ public final class TuningPlan {
 
   /** A tuning of the rules that were planned for. */
   public TuningSetup setup(RuleSet ruleSet, Seeds seeds) {
-    return TuningSetup.of(ruleSet, experiments(), seeds)
-        .untested(rule -> untested(rule).map(UntestedRule::reason))
-        .planned(this);
+    return TuningSetup.of(ruleSet, experiments(), seeds).planned(this);
   }
 
   /** See {@link Planner#isLeftOut}. */

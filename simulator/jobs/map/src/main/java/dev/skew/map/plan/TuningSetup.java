@@ -11,7 +11,6 @@ import dev.skew.rehearse.tune.rule.RuleSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * What a tuning simulates.
@@ -20,7 +19,6 @@ import java.util.function.Function;
  * @param old other rules to compare with
  * @param quiet additional seeds that run without a fault
  * @param rates overrides of the weekly rates of routine events
- * @param untested gives the reason if the experiments cannot test a rule
  * @param plan the automatic plan, if the experiments are its own
  */
 public record TuningSetup(
@@ -30,7 +28,6 @@ public record TuningSetup(
     Optional<RuleSet> old,
     Optional<Seeds> quiet,
     Map<String, Double> rates,
-    Function<Rule.Alerting, Optional<String>> untested,
     Optional<TuningPlan> plan) {
 
   /** The adopted names, or else the rules as written under the profile of the experiments. */
@@ -54,8 +51,7 @@ public record TuningSetup(
   }
 
   public TuningSetup planned(TuningPlan source) {
-    return new TuningSetup(
-        ruleSet, experiments, seeds, old, quiet, rates, untested, Optional.of(source));
+    return new TuningSetup(ruleSet, experiments, seeds, old, quiet, rates, Optional.of(source));
   }
 
   public static TuningSetup of(RuleSet ruleSet, List<Experiment> experiments, Seeds seeds) {
@@ -66,26 +62,25 @@ public record TuningSetup(
         Optional.empty(),
         Optional.empty(),
         Map.of(),
-        rule -> Optional.empty(),
         Optional.empty());
   }
 
   public TuningSetup against(RuleSet other) {
-    return new TuningSetup(
-        ruleSet, experiments, seeds, Optional.of(other), quiet, rates, untested, plan);
+    return new TuningSetup(ruleSet, experiments, seeds, Optional.of(other), quiet, rates, plan);
   }
 
   public TuningSetup quietSeeds(long first, long last) {
     Optional<Seeds> range = Optional.of(Seeds.of(first, last));
-    return new TuningSetup(ruleSet, experiments, seeds, old, range, rates, untested, plan);
+    return new TuningSetup(ruleSet, experiments, seeds, old, range, rates, plan);
   }
 
   public TuningSetup rates(Map<String, Double> overrides) {
     Map<String, Double> checked = RoutineRates.checked(overrides);
-    return new TuningSetup(ruleSet, experiments, seeds, old, quiet, checked, untested, plan);
+    return new TuningSetup(ruleSet, experiments, seeds, old, quiet, checked, plan);
   }
 
-  public TuningSetup untested(Function<Rule.Alerting, Optional<String>> reason) {
-    return new TuningSetup(ruleSet, experiments, seeds, old, quiet, rates, reason, plan);
+  /** The reason, if the plan cannot test the rule. */
+  public Optional<String> untested(Rule.Alerting rule) {
+    return plan.flatMap(each -> each.untested(rule)).map(UntestedRule::reason);
   }
 }

@@ -19,7 +19,9 @@ public sealed interface MapFix {
   MapAction.Kind kind();
 
   /** The rule, alert, setting or component that it concerns; empty for none. */
-  String subject();
+  default String subject() {
+    return "";
+  }
 
   /** Takes the number of faults that it closes or decides. */
   String instruction(int faults);
@@ -73,11 +75,6 @@ public sealed interface MapFix {
     @Override
     public MapAction.Kind kind() {
       return MapAction.Kind.CONNECT;
-    }
-
-    @Override
-    public String subject() {
-      return "";
     }
 
     @Override
@@ -159,11 +156,6 @@ public sealed interface MapFix {
     }
 
     @Override
-    public String subject() {
-      return "";
-    }
-
-    @Override
     public String instruction(int faults) {
       return "Add a heartbeat, to close %s.".formatted(gaps(faults));
     }
@@ -211,11 +203,6 @@ public sealed interface MapFix {
     @Override
     public MapAction.Kind kind() {
       return MapAction.Kind.FINISH;
-    }
-
-    @Override
-    public String subject() {
-      return "";
     }
 
     @Override

@@ -5,13 +5,14 @@ import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.MapPreview;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.runs.document.Limit;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The lines that show a stage of a coverage map while the later stages run. */
 public final class PreviewText {
 
-  private static final int MAX_GAPS = 5;
+  private static final Limit GAPS = new Limit(5);
 
   private PreviewText() {}
 
@@ -37,12 +38,11 @@ public final class PreviewText {
     lines.add(
         "Provisional map: %s with the assumed settings."
             .formatted(gaps.isEmpty() ? "no gap" : Sentences.count(gaps.size(), "gap")));
-    for (FaultResult each : gaps.subList(0, Math.min(MAX_GAPS, gaps.size()))) {
-      lines.add("  %s: %s".formatted(each.fault().headline(), effect(each)));
-    }
-    if (gaps.size() > MAX_GAPS) {
-      lines.add("  and %,d more".formatted(gaps.size() - MAX_GAPS));
-    }
+    List<String> all =
+        gaps.stream()
+            .map(each -> "  %s: %s".formatted(each.fault().headline(), effect(each)))
+            .toList();
+    lines.addAll(GAPS.shown(all, hidden -> "  and %,d more".formatted(hidden)));
     return lines;
   }
 

@@ -27,17 +27,8 @@ import java.util.Optional;
 public record SilenceDiagnosis(
     boolean isTested, String reason, List<String> missing, boolean isExcluded, boolean isTooLong) {
 
-  public SilenceDiagnosis(
-      boolean isTested, String reason, List<String> missing, boolean isExcluded) {
-    this(isTested, reason, missing, isExcluded, /* isTooLong= */ false);
-  }
-
-  public SilenceDiagnosis(boolean isTested, String reason, List<String> missing) {
-    this(isTested, reason, missing, /* isExcluded= */ false);
-  }
-
   public SilenceDiagnosis(boolean isTested, String reason) {
-    this(isTested, reason, List.of());
+    this(isTested, reason, List.of(), /* isExcluded= */ false, /* isTooLong= */ false);
   }
 
   /** A value is near a threshold if they differ by less than this fraction of the larger. */
@@ -59,7 +50,8 @@ public record SilenceDiagnosis(
           runs.untested()
               .orElse(coverage.gaps().isEmpty() ? "no scenario exercises it" : coverage.reason()),
           coverage.isTestable() ? List.of() : coverage.gaps().stream().map(Gap::selector).toList(),
-          runs.untested().isPresent());
+          runs.untested().isPresent(),
+          /* isTooLong= */ false);
     }
     if (faulty.stream().anyMatch(each -> !runs.in(each).alarms().isEmpty())) {
       return new SilenceDiagnosis(/* isTested= */ false, "fired only while the cluster started");

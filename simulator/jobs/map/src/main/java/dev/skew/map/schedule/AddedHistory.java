@@ -29,7 +29,7 @@ public record AddedHistory(List<Experiment> experiments, List<Note> notes) {
     for (Experiment each : setup.experiments()) {
       Scenario scenario = each.scenario();
       Predicate<Rule.Alerting> isTested =
-          rule -> setup.untested().apply(rule).isEmpty() && !setup.isLeftOut(rule, scenario, false);
+          rule -> setup.untested(rule).isEmpty() && !setup.isLeftOut(rule, scenario, false);
       List<Lookback> unfilled =
           Stream.concat(Stream.of(setup.ruleSet()), setup.old().stream())
               .flatMap(rules -> Lookback.unfilled(rules.groups(), isTested, scenario).stream())

@@ -50,15 +50,6 @@ public final class RuleEvaluator {
     }
   }
 
-  /** An evaluator for rules that read the series under their simulated names. */
-  public static RuleEvaluator of(
-      RuleSet ruleSet,
-      boolean variesThresholds,
-      Function<Rule.Alerting, Optional<String>> untested) {
-    return new RuleEvaluator(
-        ruleSet, variesThresholds, untested, List.of(RuleView.of(ruleSet.groups())));
-  }
-
   /**
    * Chooses the candidate settings of each alert.
    *

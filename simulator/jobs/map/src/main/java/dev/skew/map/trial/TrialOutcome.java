@@ -78,18 +78,22 @@ public record TrialOutcome(
   }
 
   public TrialOutcome with(List<Rerun> others) {
+    return with(results, List.copyOf(others));
+  }
+
+  private TrialOutcome with(List<RuleSetResult> otherResults, List<Rerun> otherReruns) {
     return new TrialOutcome(
         trial,
         durationMillis,
         isComplete,
         faultWindows,
-        results,
+        otherResults,
         defect,
         requests,
         unresolved,
         simulatedUntilMillis,
         strains,
-        List.copyOf(others));
+        otherReruns);
   }
 
   /** A copy without the firings, if its routine event only shows whether rules evaluate. */
@@ -104,18 +108,7 @@ public record TrialOutcome(
                     new RuleSetResult(
                         each.rules.stream().map(Observation::onlyFailure).toList(), List.of()))
             .toList();
-    return new TrialOutcome(
-        trial,
-        durationMillis,
-        isComplete,
-        faultWindows,
-        failures,
-        defect,
-        requests,
-        unresolved,
-        simulatedUntilMillis,
-        strains,
-        reruns);
+    return with(failures, reruns);
   }
 
   /** Whether its end is computed from a steady state. */

@@ -9,7 +9,6 @@ import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.monitor.RunTelemetry;
-import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.job.RunCache;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,10 +48,6 @@ public final class TrialRunner {
     this.sources = sources;
     this.evaluators = evaluators;
     this.isLeftOut = isLeftOut;
-  }
-
-  public TrialRunner(SimulationRunner runner, List<RuleEvaluator> evaluators) {
-    this(RunSources.of(runner, RunCache.NONE), evaluators, (rule, trial) -> false);
   }
 
   public List<RuleEvaluator> evaluators() {

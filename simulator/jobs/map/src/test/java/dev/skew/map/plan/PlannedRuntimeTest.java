@@ -28,7 +28,8 @@ class PlannedRuntimeTest {
   private static TuningPlan plan(MonitoringProfile profile, Model model, String... expressions) {
     String[] rules =
         Stream.of(expressions).map("{alert: A, expr: '%s'}"::formatted).toArray(String[]::new);
-    return TuningPlan.of(AlertCases.ruleSet(rules), Optional.empty(), profile, model);
+    return TuningPlan.of(
+        AlertCases.ruleSet(rules), Optional.empty(), profile, model, /* adopts= */ true);
   }
 
   private static TuningPlan plan(String... expressions) {

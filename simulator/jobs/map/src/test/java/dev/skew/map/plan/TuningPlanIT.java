@@ -194,7 +194,8 @@ class TuningPlanIT {
             ruleSet("up{job=\"kube-etcd\"} == 0", "1m"),
             Optional.of(ruleSet("mysql_up == 0", "1m")),
             MonitoringProfile.builtIn("kube-prometheus").orElseThrow(),
-            Model.DEFAULT);
+            Model.DEFAULT,
+            /* adopts= */ true);
 
     assertThat(plan.scenarios()).extracting(PlannedScenario::name).containsExactly("etcd", "mysql");
   }
@@ -213,7 +214,8 @@ class TuningPlanIT {
             ruleSet("hikaricp_connections_pending{job=\"shop\"} > 0", "1m"),
             Optional.empty(),
             profile,
-            Model.DEFAULT);
+            Model.DEFAULT,
+            /* adopts= */ true);
 
     assertThat(plan.experiments()).hasSize(1);
     assertThat(plan.experiments().get(0).scenario().machinery().services().edgeNames())
@@ -227,7 +229,8 @@ class TuningPlanIT {
             ruleSet("rate(sidekiq_jobs_failed_total[5m]) > 0.1", "1m"),
             Optional.empty(),
             MonitoringProfile.read("p.yml", "metrics: [{ preset: sidekiq, services: [worker] }]"),
-            Model.DEFAULT);
+            Model.DEFAULT,
+            /* adopts= */ true);
 
     assertThat(plan.experiments().get(0).scenario().machinery().services().edgeNames())
         .contains("emails:worker");
@@ -260,7 +263,8 @@ class TuningPlanIT {
   }
 
   private static TuningPlan plan(RuleSet ruleSet) {
-    return TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+    return TuningPlan.of(
+        ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT, /* adopts= */ true);
   }
 
   private static RuleSet ruleSet(String expression, String forDuration) throws BadFileException {

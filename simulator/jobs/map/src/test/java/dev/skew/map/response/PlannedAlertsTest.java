@@ -8,6 +8,7 @@ import dev.skew.judge.verdict.Verdict;
 import dev.skew.map.plan.PlannedSite;
 import dev.skew.map.plan.Runtimes;
 import dev.skew.map.plan.TuningSetup;
+import dev.skew.map.trial.Evaluators;
 import dev.skew.map.trial.RuleEvaluator;
 import dev.skew.map.trial.RuleRuns;
 import dev.skew.map.trial.Seeds;
@@ -129,7 +130,7 @@ class PlannedAlertsTest {
   private static Judgment judge(PlannedSite site, TrialOutcome... faultRuns) {
     RuleSet rules = site.rules();
     TuningSetup setup = site.plan().setup(rules, Seeds.of(1, 2));
-    RuleEvaluator evaluator = RuleEvaluator.of(rules, false, rule -> Optional.empty());
+    RuleEvaluator evaluator = Evaluators.of(rules, false, rule -> Optional.empty());
     List<TrialOutcome> outcomes =
         Stream.concat(Stream.of(site.idle()), Stream.of(faultRuns)).toList();
     return new PlannedAlerts(rules, setup, setup.adoption(), Runtimes.of(setup, setup.adoption()))

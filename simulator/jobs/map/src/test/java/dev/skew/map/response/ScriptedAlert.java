@@ -6,6 +6,7 @@ import dev.skew.judge.verdict.Behavior;
 import dev.skew.judge.verdict.Judge;
 import dev.skew.judge.verdict.Verdict;
 import dev.skew.kernel.text.Problem;
+import dev.skew.map.trial.Evaluators;
 import dev.skew.map.trial.NamedFault;
 import dev.skew.map.trial.Outcomes;
 import dev.skew.map.trial.RuleEvaluator;
@@ -46,7 +47,7 @@ final class ScriptedAlert {
   private boolean isOnOwnSystem;
 
   private ScriptedAlert(String rule) {
-    this.rules = RuleEvaluator.of(AlertCases.ruleSet(rule), false, each -> Optional.empty());
+    this.rules = Evaluators.of(AlertCases.ruleSet(rule), false, each -> Optional.empty());
   }
 
   static ScriptedAlert alert(String expression) {

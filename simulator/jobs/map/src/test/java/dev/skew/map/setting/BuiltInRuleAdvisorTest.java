@@ -97,7 +97,8 @@ class BuiltInRuleAdvisorTest {
   void aFaultThatOnlyShowsAGapNeedsNoRuleUnlessItIsNamed() {
     RuleSet rules = team("kube_job_status_failed > 0");
     TuningPlan plan =
-        TuningPlan.of(rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+        TuningPlan.of(
+            rules, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT, /* adopts= */ true);
     Set<String> aimed =
         plan.aimedAt(rules.alerts().get(0)).stream()
             .map(PlannedFault::name)

@@ -7,6 +7,7 @@ import dev.skew.judge.verdict.Judge;
 import dev.skew.judge.verdict.Verdict;
 import dev.skew.map.response.AlertFacts;
 import dev.skew.map.trial.ConditionPeriod;
+import dev.skew.map.trial.Evaluators;
 import dev.skew.map.trial.NamedFault;
 import dev.skew.map.trial.Observation;
 import dev.skew.map.trial.RuleEvaluator;
@@ -53,7 +54,7 @@ final class ScriptedRule {
 
   ScriptedRule(String fields, double idleValue) {
     RuleSet rules = AlertCases.ruleSet("{alert: A, " + fields + "}");
-    this.evaluator = RuleEvaluator.of(rules, true, each -> Optional.empty());
+    this.evaluator = Evaluators.of(rules, true, each -> Optional.empty());
     for (int seed = 1; seed <= 4; seed++) {
       runs.add(new Run(trial(seed, Optional.empty(), Optional.empty()), idleValue, UNTIL_THE_END));
     }

@@ -111,7 +111,7 @@ public final class Outcomes {
   /** The outcomes as the runs of an alert whose expression does not matter. */
   public static RuleRuns asRuns(TrialOutcome... outcomes) {
     RuleEvaluator rules =
-        RuleEvaluator.of(
+        Evaluators.of(
             AlertCases.ruleSet("{alert: Down, expr: up == 0}"), false, rule -> Optional.empty());
     return RuleRuns.of(rules, RuleRuns.TUNED, List.of(outcomes)).get(0);
   }

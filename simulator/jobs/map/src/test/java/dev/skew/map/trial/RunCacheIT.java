@@ -315,8 +315,7 @@ class RunCacheIT {
     String[] after = before.clone();
     after[1] = "{record: b, expr: up + 1}";
     after[4] = "{alert: OtherFor, expr: up < 1, for: 30s}";
-    RuleEvaluator old =
-        RuleEvaluator.of(AlertCases.ruleSet(before), false, rule -> Optional.empty());
+    RuleEvaluator old = Evaluators.of(AlertCases.ruleSet(before), false, rule -> Optional.empty());
 
     TrialOutcome both = run(trial(SCENARIO, 1), List.of(evaluator(after), old));
     TrialOutcome alone = run(trial(SCENARIO, 1), List.of(old));
@@ -355,7 +354,7 @@ class RunCacheIT {
   }
 
   private static RuleEvaluator evaluator(String... rules) {
-    return RuleEvaluator.of(AlertCases.ruleSet(rules), true, rule -> Optional.empty());
+    return Evaluators.of(AlertCases.ruleSet(rules), true, rule -> Optional.empty());
   }
 
   private TrialOutcome run(TuningTrial trial, String... rules) {

@@ -15,6 +15,7 @@ import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.Simulation;
+import dev.skew.runs.job.RunCache;
 import dev.skew.world.fault.spi.FaultClass;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +70,7 @@ class TrialRunnerTest {
   @Test
   void eachTrialInjectsOneFaultAtItsScenarioTime() throws ScenarioException {
     Experiment experiment = Experiment.byClass(scenario());
-    TrialRunner runner = new TrialRunner(new Simulation(), List.of());
+    TrialRunner runner = runnerOf(List.of());
 
     List<TrialOutcome> outcomes =
         experiment.trials(3, 4, false).stream().limit(2).map(runner::run).toList();
@@ -90,8 +91,7 @@ class TrialRunnerTest {
     Scenario masked = AlertCases.parse(SCENARIO.replaceFirst("(?s)timeline:.*", timeline));
 
     TrialOutcome outcome =
-        new TrialRunner(new Simulation(), List.of())
-            .run(Experiment.byClass(masked).trials(1, 1, false).get(0));
+        runnerOf(List.of()).run(Experiment.byClass(masked).trials(1, 1, false).get(0));
 
     assertThat(outcome.faultWindows()).containsExactly(new FaultWindow(30_000, recoveredMillis));
   }
@@ -115,15 +115,14 @@ class TrialRunnerTest {
       }
     }
     RuleEvaluator evaluator =
-        RuleEvaluator.of(
+        Evaluators.of(
             AlertCases.ruleSet(rules.toArray(String[]::new)), true, rule -> Optional.empty());
     Scenario flapping =
         AlertCases.etcd(
             "{at: 30s, every: 70s, until: 5m, for: 50s, fault: chaos node crash --nodes 1}");
 
     TrialOutcome outcome =
-        new TrialRunner(new Simulation(), List.of(evaluator))
-            .run(Experiment.byClass(flapping).trials(1, 1, false).get(0));
+        runnerOf(List.of(evaluator)).run(Experiment.byClass(flapping).trials(1, 1, false).get(0));
 
     List<RuleRuns> all = RuleRuns.of(evaluator, 0, List.of(outcome));
     assertThat(all.get(0).in(outcome).alarms()).hasSizeGreaterThan(1);
@@ -135,5 +134,10 @@ class TrialRunnerTest {
 
   private static Scenario scenario() throws ScenarioException {
     return ScenarioReader.read("small.yaml", SCENARIO);
+  }
+
+  private static TrialRunner runnerOf(List<RuleEvaluator> evaluators) {
+    return new TrialRunner(
+        RunSources.of(new Simulation(), RunCache.NONE), evaluators, (rule, trial) -> false);
   }
 }

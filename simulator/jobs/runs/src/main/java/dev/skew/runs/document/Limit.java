@@ -4,6 +4,7 @@ import dev.skew.rehearse.meter.Sentences;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** How much of a long list a report shows. */
 public record Limit(int max) {
@@ -19,6 +20,13 @@ public record Limit(int max) {
 
   public int hidden(Collection<?> all) {
     return Math.max(0, all.size() - max);
+  }
+
+  /** The first entries and, if there are others, an entry made from their number. */
+  public <T> List<T> shown(Collection<T> all, IntFunction<T> remainder) {
+    return hidden(all) == 0
+        ? shown(all)
+        : Stream.concat(shown(all).stream(), Stream.of(remainder.apply(hidden(all)))).toList();
   }
 
   /** A sentence on the number of hidden entries; empty if there are none. */

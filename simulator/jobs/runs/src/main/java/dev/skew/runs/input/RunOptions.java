@@ -38,7 +38,7 @@ public final class RunOptions {
 
   /** Rejects a time outside a scenario of this duration. */
   public static void requireWithin(Duration time, Duration duration, String option) {
-    if (time.isZero() || time.compareTo(duration) > 0) {
+    if (time.compareTo(Duration.ZERO) <= 0 || time.compareTo(duration) > 0) {
       throw new BadInputException(
           "%s must be greater than 0s and at most %s (the scenario duration), got %s"
               .formatted(option, Quantities.duration(duration), Quantities.duration(time)));

@@ -14,7 +14,7 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.tune.rule.RuleSet;
-import java.util.ArrayList;
+import dev.skew.runs.document.Limit;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +27,7 @@ public record AlertWarnings(
     Monitoring monitoring, AlertingConfig config, RuleErrors errors, boolean hasUserRules)
     implements RunListener {
 
-  private static final int MAX_RULES_SHOWN = 10;
+  private static final Limit RULES = new Limit(10);
 
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
@@ -55,12 +55,8 @@ public record AlertWarnings(
     for (Rule.Alerting rule : config.alerts()) {
       reasons.apply(rule).ifPresent(reason -> all.add(rule.name() + " was not tested: " + reason));
     }
-    List<String> shown = new ArrayList<>(all.stream().limit(MAX_RULES_SHOWN).toList());
-    if (all.size() > shown.size()) {
-      shown.add(
-          Sentences.count(all.size() - shown.size(), "more alert") + " not tested; see skew check");
-    }
-    return shown;
+    return RULES.shown(
+        all, hidden -> Sentences.count(hidden, "more alert") + " not tested; see skew check");
   }
 
   /**

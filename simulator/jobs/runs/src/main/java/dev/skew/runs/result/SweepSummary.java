@@ -158,11 +158,6 @@ public final class SweepSummary {
     return unchecked > 0 && unchecked == runs();
   }
 
-  /** How many of the failed runs have an expectation that was not tested. */
-  public int untested() {
-    return untested;
-  }
-
   /** The failed expectations of the first failing seed. */
   public List<ExpectationResult> firstFailures() {
     return firstFailures;

@@ -11,6 +11,7 @@ import dev.skew.alerts.report.TuneReport;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.map.trial.Seeds;
 import dev.skew.monitoring.input.RuleFiles;
+import dev.skew.project.FilesUsed;
 import dev.skew.project.NamedFiles;
 import dev.skew.project.Project;
 import dev.skew.project.TeamFiles;
@@ -54,7 +55,7 @@ record MapTools(TeamSystem system) {
     TuneReport report =
         new TuneJob(request, system.cache())
             .run(system.jobs(), system.cache(), TuneListener.NONE)
-            .withTemplates(rules.templates());
+            .with(rules.templates(), Optional.empty(), FilesUsed.NONE);
 
     MapReply.View view =
         arguments.path("show").isTextual()

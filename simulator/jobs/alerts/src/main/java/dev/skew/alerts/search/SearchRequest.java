@@ -1,12 +1,11 @@
-package dev.skew.alerts;
+package dev.skew.alerts.search;
 
-import dev.skew.alerts.search.PropertyKind;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.pager.Routing;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.input.RunOptions;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.runs.job.OptionStyle;
-import dev.skew.world.fault.Quantities;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -49,15 +48,20 @@ public record SearchRequest(
       throw new BadInputException(
           "%s must be between 1 and %,d, got %d".formatted(style.name("runs"), MAX_RUNS, runs));
     }
-    Duration grace = alerting.grace();
-    Duration duration = scenario.scenario().duration();
-    if (concernsPaging(properties)
-        && (grace.compareTo(Duration.ZERO) <= 0 || grace.compareTo(duration) > 0)) {
-      throw new BadInputException(
-          "%s must be greater than 0s and at most %s (the scenario duration), got %s"
-              .formatted(
-                  style.name("grace"), Quantities.duration(duration), Quantities.duration(grace)));
+    if (concernsPaging(properties)) {
+      RunOptions.requireWithin(
+          alerting.grace(), scenario.scenario().duration(), style.name("grace"));
     }
+  }
+
+  /** The rules to evaluate: none unless a property concerns paging. */
+  List<RuleGroup> rules() {
+    return concernsPaging(properties) ? alerting.rules() : List.of();
+  }
+
+  /** The scenario's name in error messages. */
+  String file() {
+    return scenario.file().toString();
   }
 
   public static boolean concernsPaging(Set<PropertyKind> properties) {
