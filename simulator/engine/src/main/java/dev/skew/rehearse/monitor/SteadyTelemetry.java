@@ -152,8 +152,6 @@ public final class SteadyTelemetry {
   }
 
   private static Samples samplesOf(Series series) {
-    Samples samples = new Samples();
-    series.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
-    return samples;
+    return Samples.of(series, Long.MIN_VALUE, Long.MAX_VALUE);
   }
 }

@@ -200,7 +200,9 @@ public final class TuningTask extends ComputeTask implements TuneListener {
       return report;
     }
     return report.with(
-        new MapCommands(client.program(), client.arguments(), spec.request().seeds().first()),
+        List.of(),
+        Optional.of(
+            new MapCommands(client.program(), client.arguments(), spec.request().seeds().first())),
         new FilesUsed(Objects.requireNonNullElse(client.filesUsed(), "")));
   }
 

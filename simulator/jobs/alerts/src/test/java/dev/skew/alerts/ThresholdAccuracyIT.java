@@ -3,6 +3,7 @@ package dev.skew.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.skew.alerts.change.RuleChanges;
 import dev.skew.alerts.report.RuleFileUpdater;
 import dev.skew.alerts.tuning.Tuning;
 import dev.skew.history.BacktestJob;

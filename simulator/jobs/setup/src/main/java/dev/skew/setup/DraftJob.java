@@ -81,7 +81,7 @@ public final class DraftJob {
       throws BadFileException {
     return run(
         request,
-        context.cancelableRunner(),
+        context.runner().checking(context.observer()::stopIfCanceled),
         report -> {
           report.requireApplied(request.corrections());
           context.observer().stopIfCanceled();

@@ -48,6 +48,14 @@ public record RuleGroup(
         .toList();
   }
 
+  /** The groups with only the rules that satisfy a condition. Groups without any are left out. */
+  public static List<RuleGroup> only(List<RuleGroup> groups, Predicate<Rule> condition) {
+    return groups.stream()
+        .map(group -> group.only(condition))
+        .filter(group -> !group.rules.isEmpty())
+        .toList();
+  }
+
   /** Returns a copy with a different interval. */
   public RuleGroup every(long otherIntervalMillis) {
     return new RuleGroup(file, name, otherIntervalMillis, queryOffsetMillis, limit, rules);

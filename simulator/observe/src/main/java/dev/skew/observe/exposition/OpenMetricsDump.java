@@ -55,8 +55,7 @@ public final class OpenMetricsDump {
 
   private static void write(Series series, Appendable out) throws IOException {
     String text = TextFormat.series(series.labels().metric(), series.labels());
-    Samples samples = new Samples();
-    series.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
+    Samples samples = Samples.of(series, Long.MIN_VALUE, Long.MAX_VALUE);
     for (int i = 0; i < samples.size(); i++) {
       if (!Samples.isStale(samples.valueAt(i))) {
         out.append(text).append(' ').append(FloatText.plain(samples.valueAt(i))).append(' ');

@@ -23,8 +23,7 @@ record TestSeries(ScrapedRun run) {
   /** Returns the values of a series: {@code _ 1 _ 2 _ stale}. */
   String values(Series series) {
     boolean isTimestamp = series.labels().metric().matches(".*(^|_)time(stamp)?_seconds");
-    Samples samples = new Samples();
-    series.read(run.startMillis(), run.endMillis(), samples);
+    Samples samples = Samples.of(series, run.startMillis(), run.endMillis());
     StringBuilder text = new StringBuilder();
     long next = 0;
     for (int i = 0; i < samples.size(); i++) {

@@ -152,4 +152,11 @@ public final class Samples {
   public DoubleStream values() {
     return IntStream.range(0, size()).mapToDouble(this::valueAt);
   }
+
+  /** The samples of a series between two times, both inclusive. */
+  public static Samples of(Series series, long fromMillis, long toMillis) {
+    Samples samples = new Samples();
+    series.read(fromMillis, toMillis, samples);
+    return samples;
+  }
 }

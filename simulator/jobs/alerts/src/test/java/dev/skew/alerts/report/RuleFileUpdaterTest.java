@@ -2,6 +2,7 @@ package dev.skew.alerts.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.alerts.change.RuleChanges;
 import dev.skew.alerts.tuning.Tuning;
 import dev.skew.alerts.tuning.Tuning.RuleTuning;
 import dev.skew.judge.setting.Proposal;

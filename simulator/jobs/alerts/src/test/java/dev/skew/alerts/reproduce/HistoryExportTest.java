@@ -2,7 +2,7 @@ package dev.skew.alerts.reproduce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.history.ruletest.Excerpt;
+import dev.skew.history.backtest.Sampling;
 import dev.skew.history.ruletest.ValueNotation;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.Mode;
@@ -92,7 +92,7 @@ class HistoryExportTest {
   void valuesKeepTheirShortestNotation(String notation) {
     ScriptStore store = new ScriptStore();
     store.load("x", notation, 1, Mode.V3);
-    Samples samples = Excerpt.samplesOf(store.select(List.of(), 0, 0).get(0));
+    Samples samples = Sampling.readAll(store.select(List.of(), 0, 0).get(0));
     NavigableMap<Long, Double> values = new TreeMap<>();
     for (int i = 0; i < samples.size(); i++) {
       values.put(samples.millisAt(i), samples.valueAt(i));

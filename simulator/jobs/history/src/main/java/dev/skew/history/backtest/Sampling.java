@@ -18,10 +18,8 @@ public final class Sampling {
 
   private Sampling() {}
 
-  static Samples readAll(Series series) {
-    Samples samples = new Samples();
-    series.read(Long.MIN_VALUE / 2, Long.MAX_VALUE / 2, samples);
-    return samples;
+  public static Samples readAll(Series series) {
+    return Samples.of(series, Long.MIN_VALUE / 2, Long.MAX_VALUE / 2);
   }
 
   /** The shortest median interval of any series; empty if none has two samples. */

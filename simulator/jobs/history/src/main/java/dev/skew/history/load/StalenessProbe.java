@@ -107,9 +107,7 @@ record StalenessProbe(
   }
 
   private Samples samples(Series series, ClosedRange page) {
-    Samples samples = new Samples();
-    series.read(page.firstMillis() - lookbackMillis, page.lastMillis(), samples);
-    return samples;
+    return Samples.of(series, page.firstMillis() - lookbackMillis, page.lastMillis());
   }
 
   /** The index of the sample that an instant selector returns, or -1. */

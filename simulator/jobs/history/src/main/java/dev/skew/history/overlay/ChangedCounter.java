@@ -58,7 +58,7 @@ final class ChangedCounter implements Series {
   }
 
   private Samples valuesOf(Term term, long fromMillis, long toMillis) {
-    Samples recorded = CounterMath.read(term.source, fromMillis, toMillis);
+    Samples recorded = Samples.of(term.source, fromMillis, toMillis);
     Samples values = new Samples(recorded.size());
     double previous = Double.NaN;
     double lostInResets = 0;

@@ -14,12 +14,6 @@ final class CounterMath {
 
   private CounterMath() {}
 
-  static Samples read(Series series, long fromMillis, long toMillis) {
-    Samples samples = new Samples(64);
-    series.read(fromMillis, toMillis, samples);
-    return samples;
-  }
-
   /** The growth between two consecutive values; 0 if one of them is unknown. */
   static double growth(double previous, double value) {
     if (Double.isNaN(previous) || Double.isNaN(value)) {

@@ -14,18 +14,21 @@ import java.util.stream.Stream;
 /**
  * How all rules together respond to one kind of fault in one service. Counts are of its largest
  * size.
+ *
+ * @param isComplete false if rules that were not tried may page too, so that the counts are lower
+ *     bounds
+ * @param isAssumed whether the meaning of a metric is a guess
  */
-public final class Overlay {
+public record Overlay(
+    RecordedService service,
+    Effect effect,
+    List<Trial> tried,
+    boolean isComplete,
+    boolean isAssumed) {
 
   static final int NO_PAGE = -1;
 
   private static final int HOURS_PER_DAY = 24;
-
-  private final RecordedService service;
-  private final Effect effect;
-  private final List<Trial> trials;
-  private final boolean isComplete;
-  private final boolean isAssumed;
 
   /**
    * @param delays the delays in the largest fault
@@ -37,17 +40,8 @@ public final class Overlay {
     }
   }
 
-  Overlay(
-      RecordedService service,
-      Effect effect,
-      List<Trial> trials,
-      boolean isComplete,
-      boolean isAssumed) {
-    this.service = service;
-    this.effect = effect;
-    this.trials = List.copyOf(trials);
-    this.isComplete = isComplete;
-    this.isAssumed = isAssumed;
+  public Overlay {
+    tried = List.copyOf(tried);
   }
 
   /** A name such as "failing requests in web". */
@@ -56,7 +50,7 @@ public final class Overlay {
   }
 
   public int trials() {
-    return trials.size();
+    return tried.size();
   }
 
   public int fired() {
@@ -73,7 +67,7 @@ public final class Overlay {
 
   /** Whether a fault of any size pages at any time. */
   public boolean hasPage() {
-    return trials.stream().anyMatch(each -> !each.paging.isEmpty());
+    return tried.stream().anyMatch(each -> !each.paging.isEmpty());
   }
 
   /** The times from the start of each fault that fired an alert until it did, shortest first. */
@@ -92,25 +86,13 @@ public final class Overlay {
   }
 
   private List<Double> seconds(Function<Delays, Double> stage) {
-    return trials.stream().map(Trial::delays).map(stage).filter(Double::isFinite).sorted().toList();
-  }
-
-  /** Whether the meaning of a metric is a guess. */
-  public boolean isAssumed() {
-    return isAssumed;
-  }
-
-  /**
-   * Returns false if rules that were not tried may page too, so that the counts are lower bounds.
-   */
-  public boolean isComplete() {
-    return isComplete;
+    return tried.stream().map(Trial::delays).map(stage).filter(Double::isFinite).sorted().toList();
   }
 
   /** One sentence. */
   public String summary() {
     List<Long> missed =
-        trials.stream().filter(each -> !each.delays.isPaged()).map(Trial::startMillis).toList();
+        tried.stream().filter(each -> !each.delays.isPaged()).map(Trial::startMillis).toList();
     if (missed.isEmpty()) {
       int size = smallestThatAlwaysPages();
       return "In %s, %s pages at every time tried."
@@ -118,9 +100,9 @@ public final class Overlay {
     }
     String fault = effect.describe(effect.largest());
     String times =
-        new MissedTimes(trials.stream().map(Trial::startMillis).toList(), missed).describe();
+        new MissedTimes(tried.stream().map(Trial::startMillis).toList(), missed).describe();
     boolean smallerPages =
-        trials.stream().anyMatch(each -> !each.delays.isPaged() && !each.paging.isEmpty());
+        tried.stream().anyMatch(each -> !each.delays.isPaged() && !each.paging.isEmpty());
     String band = smallerPages ? ", although a smaller fault can page" : "";
     return isComplete
         ? "In %s, %s pages nobody %s%s.".formatted(service.name(), fault, times, band)
@@ -132,7 +114,7 @@ public final class Overlay {
   private int smallestThatAlwaysPages() {
     int largestMissed =
         IntStream.range(0, effect.sizes().size())
-            .filter(size -> trials.stream().anyMatch(each -> !each.paging.contains(size)))
+            .filter(size -> tried.stream().anyMatch(each -> !each.paging.contains(size)))
             .max()
             .orElse(-1);
     return largestMissed + 1;
@@ -172,7 +154,7 @@ public final class Overlay {
 
   /** The worse result of the two halves of an hour of the week. */
   Optional<Integer> smallestIn(int hourOfWeek) {
-    return trials.stream()
+    return tried.stream()
         .filter(each -> WeekSlots.of(each.startMillis) / 2 == hourOfWeek)
         .map(Trial::smallest)
         .max(Comparator.comparingInt(size -> size == NO_PAGE ? Integer.MAX_VALUE : size));

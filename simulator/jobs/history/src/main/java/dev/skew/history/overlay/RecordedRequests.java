@@ -92,7 +92,9 @@ final class RecordedRequests {
     }
     List<LabelMatcher> wide = metric.widen(read.matchers().toList());
     List<Series> found =
-        candidatesFor(read).stream().filter(each -> isAccepted(each.labels(), wide)).toList();
+        candidatesFor(read).stream()
+            .filter(each -> LabelMatcher.allow(wide, each.labels()))
+            .toList();
 
     // Series of errors alone say nothing about the traffic.
     boolean selectsStatus =
@@ -115,11 +117,6 @@ final class RecordedRequests {
     }
     wide.add(LabelMatcher.equal(RequestMetric.BOUND, "+Inf"));
     return select(metric.name(), wide);
-  }
-
-  /** A label that the series lacks comes from a recording rule, or from an error counter. */
-  private static boolean isAccepted(Labels series, List<LabelMatcher> matchers) {
-    return LabelMatcher.allow(matchers, series);
   }
 
   private boolean isRefused(RequestRead read) {

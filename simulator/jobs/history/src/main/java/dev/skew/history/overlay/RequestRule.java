@@ -48,11 +48,7 @@ final class RequestRule {
     this.recorded = recorded;
     this.reads = setting.requests.reads().of(rule.expression());
     List<Rule> read = setting.requests.reads().recordingsOf(rule.expression());
-    this.recordings =
-        setting.rules.groups().stream()
-            .map(group -> group.only(read::contains))
-            .filter(group -> !group.rules().isEmpty())
-            .toList();
+    this.recordings = RuleGroup.only(setting.rules.groups(), read::contains);
     this.faultMillis =
         Math.min(windowMillis(), MAX_WINDOW_MILLIS)
             + rule.forMillis()

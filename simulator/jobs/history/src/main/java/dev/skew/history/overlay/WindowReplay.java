@@ -77,11 +77,7 @@ final class WindowReplay implements SeriesSource {
 
   @Override
   public List<Series> select(List<LabelMatcher> matchers, long fromMillis, long toMillis) {
-    List<RuleGroup> writers =
-        recordings.stream()
-            .map(group -> group.only(rule -> rule.mayFeed(matchers)))
-            .filter(group -> !group.rules().isEmpty())
-            .toList();
+    List<RuleGroup> writers = RuleGroup.only(recordings, rule -> rule.mayFeed(matchers));
     if (writers.isEmpty()) {
       return scraped.select(matchers, fromMillis, toMillis);
     }

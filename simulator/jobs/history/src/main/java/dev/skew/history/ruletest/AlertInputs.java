@@ -1,6 +1,7 @@
 package dev.skew.history.ruletest;
 
 import dev.skew.history.backtest.RecomputedSeries;
+import dev.skew.history.backtest.Sampling;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
@@ -112,10 +113,7 @@ final class AlertInputs {
 
   /** The alert and the rules that feed it, in their groups. */
   List<RuleGroup> groups() {
-    return all.stream()
-        .map(group -> group.only(needed::contains))
-        .filter(group -> !group.rules().isEmpty())
-        .toList();
+    return RuleGroup.only(all, needed::contains);
   }
 
   Stream<Rule> rules() {
@@ -150,7 +148,7 @@ final class AlertInputs {
       }
     }
     List<Series> series = new ArrayList<>(selected.values());
-    series.removeIf(each -> Excerpt.samplesOf(each).withoutStale().isEmpty());
+    series.removeIf(each -> Sampling.readAll(each).withoutStale().isEmpty());
     return new Excerpt(series);
   }
 

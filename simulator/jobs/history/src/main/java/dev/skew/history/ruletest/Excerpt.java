@@ -1,5 +1,6 @@
 package dev.skew.history.ruletest;
 
+import dev.skew.history.backtest.Sampling;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Samples;
@@ -37,12 +38,6 @@ public record Excerpt(List<Series> series) implements SeriesSource {
     }
   }
 
-  public static Samples samplesOf(Series series) {
-    Samples samples = new Samples();
-    series.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
-    return samples;
-  }
-
   /** Whether the labels that both have, apart from the metric name, have the same values. */
   static boolean agree(Labels one, Labels other) {
     return one.withoutName().names().stream()
@@ -72,6 +67,9 @@ public record Excerpt(List<Series> series) implements SeriesSource {
   }
 
   long firstMillis() {
-    return series.stream().mapToLong(each -> samplesOf(each).millisAt(0)).min().orElseThrow();
+    return series.stream()
+        .mapToLong(each -> Sampling.readAll(each).millisAt(0))
+        .min()
+        .orElseThrow();
   }
 }

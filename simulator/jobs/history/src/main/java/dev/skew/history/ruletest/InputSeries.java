@@ -90,7 +90,7 @@ record InputSeries(long intervalMillis, SortedMap<Labels, List<String>> items) {
    */
   private static NavigableMap<Long, Double> resample(
       Series series, TestClock clock, long scrapeMillis, Layout layout) {
-    Samples samples = Excerpt.samplesOf(series);
+    Samples samples = Sampling.readAll(series);
     long lastMillis = samples.millisAt(samples.size() - 1);
     long lastScrape = Math.floorDiv(clock.timeOf(lastMillis) + scrapeMillis - 1, scrapeMillis);
     NavigableMap<Long, Double> values = new TreeMap<>();

@@ -83,10 +83,7 @@ public final class BuiltInRuleAdvisor {
         kept.addAll(reads);
       }
     }
-    return builtIn.stream()
-        .map(group -> group.with(group.rules().stream().filter(kept::contains).toList()))
-        .filter(group -> !group.rules().isEmpty())
-        .toList();
+    return RuleGroup.only(builtIn, kept::contains);
   }
 
   /** Such a rule resolves once the failure is as old as its lookback, whether it lasts or not. */

@@ -253,10 +253,7 @@ public final class RuleEvaluator {
         needed.add(alert);
         needed.addAll(rules.recordingsReadBy(alert));
       }
-      return view.groups().stream()
-          .map(group -> group.only(needed::contains))
-          .filter(group -> !group.rules().isEmpty())
-          .toList();
+      return RuleGroup.only(view.groups(), needed::contains);
     }
 
     private AlertBehavior measureAndShare(Rule.Alerting alert, ReplayedRules replayed) {

@@ -1,11 +1,7 @@
 package dev.skew.map.trial;
 
-import dev.skew.rehearse.simulation.Checkpoint;
-import dev.skew.rehearse.simulation.Listeners;
-import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.job.RunCache;
-import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -34,13 +30,6 @@ public record RunSources(
 
   /** The runner, with a check after each simulated second. */
   public SimulationRunner stoppableRunner() {
-    RunListener check =
-        new RunListener() {
-          @Override
-          public void onCheckpoint(Checkpoint checkpoint) {
-            stopIfRequired();
-          }
-        };
-    return (request, listener) -> runner.run(request, new Listeners(List.of(listener, check)));
+    return runner.checking(this::stopIfRequired);
   }
 }
