@@ -35,7 +35,12 @@ final class PlanDraft {
     List<RuleGroup> kept = rules.stream().map(each -> only(each, own)).toList();
     RuleSet ruleSet = RuleSet.of(kept, Routing.usual());
     TuningPlan plan =
-        TuningPlan.of(ruleSet, Optional.empty(), MonitoringProfile.DEFAULT, Model.DEFAULT);
+        TuningPlan.of(
+            ruleSet,
+            Optional.empty(),
+            MonitoringProfile.DEFAULT,
+            Model.DEFAULT,
+            /* adopts= */ true);
     List<List<PlannedFault>> aims = ruleSet.alerts().stream().map(plan::aimedAt).toList();
     Function<List<PlannedFault>, Long> alertsOf =
         faults -> aims.stream().filter(each -> !Collections.disjoint(each, faults)).count();
