@@ -1,6 +1,7 @@
 package dev.skew.audit;
 
 import dev.skew.audit.check.Check;
+import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.comment.InvalidIgnoreCheck;
 import dev.skew.audit.check.connection.ConnectionChecks;
 import dev.skew.audit.check.delivery.DeliveryChecks;
@@ -10,6 +11,7 @@ import dev.skew.audit.check.loading.LoadingChecks;
 import dev.skew.audit.check.monitor.MonitorChecks;
 import dev.skew.audit.check.series.SeriesChecks;
 import dev.skew.audit.check.server.ServerChecks;
+import dev.skew.audit.finding.Stage;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -24,7 +26,17 @@ public final class Checks {
               MonitorChecks.ALL,
               DeliveryChecks.ALL,
               ServerChecks.ALL,
-              List.<Check>of(new BrokenProvisioningCheck(), new InvalidIgnoreCheck()))
+              List.<Check>of(
+                  new BrokenProvisioningCheck(
+                      CheckInfo.of(
+                          "broken-provisioning",
+                          List.of(Stage.LOAD, Stage.DELIVER),
+                          "A defect in the provisioning of Grafana, such as a missing data source or contact point, two rules with one `uid`, or email without SMTP.")),
+                  new InvalidIgnoreCheck(
+                      CheckInfo.of(
+                          "invalid-ignore",
+                          List.of(),
+                          "A [`skew ignore` comment](../alerts/audit.md#silence-a-finding) that is incomplete, such as one that names a check but no reason. Skew does not report a misspelled check."))))
           .flatMap(List::stream)
           .toList();
 

@@ -4,9 +4,7 @@ import dev.skew.audit.Audit;
 import dev.skew.audit.Auditor;
 import dev.skew.audit.Checks;
 import dev.skew.audit.check.CheckInfo;
-import dev.skew.audit.check.delivery.InhibitedPageCheck;
-import dev.skew.audit.check.delivery.NoPagerCheck;
-import dev.skew.audit.check.delivery.NotDeliveredCheck;
+import dev.skew.audit.check.delivery.DeliveryChecks;
 import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
@@ -71,7 +69,7 @@ public record WiringReport(Audit audit, List<RuleUnit> units) {
   public List<AuditFinding> findings() {
     return audit.findings().stream()
         .filter(each -> Checks.isOfWiring(each.check()))
-        .filter(each -> each.level() != Level.NOTE || isOf(NoPagerCheck.INFO, each))
+        .filter(each -> each.level() != Level.NOTE || isOf(DeliveryChecks.NO_PAGER, each))
         .toList();
   }
 
@@ -144,8 +142,8 @@ public record WiringReport(Audit audit, List<RuleUnit> units) {
   private boolean isOfRouting(AuditFinding finding) {
     boolean isInRouting =
         audit.routings().stream().map(Origin::source).anyMatch(finding.place().source()::equals);
-    return (isOf(NotDeliveredCheck.INFO, finding) && isInRouting)
-        || isOf(InhibitedPageCheck.INFO, finding);
+    return (isOf(DeliveryChecks.NOT_DELIVERED, finding) && isInRouting)
+        || isOf(DeliveryChecks.INHIBITED_PAGE, finding);
   }
 
   /** One sentence; empty if there is no finding. */

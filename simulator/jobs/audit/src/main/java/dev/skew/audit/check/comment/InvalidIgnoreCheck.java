@@ -10,18 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reports the comments that silence nothing. */
-public final class InvalidIgnoreCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "invalid-ignore",
-          List.of(),
-          "A [`skew ignore` comment](../alerts/audit.md#silence-a-finding) that is incomplete, such as one that names a check but no reason. Skew does not report a misspelled check.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+public record InvalidIgnoreCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     Repository repository = inspection.wiring().repository();
@@ -34,7 +23,7 @@ public final class InvalidIgnoreCheck implements Check {
         .invalidIn(files).stream()
             .map(
                 place ->
-                    INFO.note(
+                    info.note(
                         place,
                         "this comment silences nothing without a check and a reason",
                         "write # skew ignore CHECK: REASON"))

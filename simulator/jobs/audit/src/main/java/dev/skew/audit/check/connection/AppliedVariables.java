@@ -57,7 +57,7 @@ record AppliedVariables(Inspection inspection) {
                     .of(setting.origin().source())
                     .map(
                         reason ->
-                            UnexpandedVariableCheck.INFO
+                            ConnectionChecks.UNEXPANDED_VARIABLE
                                 .warning(
                                     setting.origin(),
                                     "nothing fills in the variable in the receiver "

@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.kernel.text.Listing;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Placeholders;
@@ -17,18 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Checks that the jobs for the blackbox exporter send it a target, and a module that it has. */
-final class BrokenProbeCheck implements Check {
-  static final CheckInfo INFO =
-      CheckInfo.of(
-          "broken-probe",
-          List.of(Stage.SCRAPE),
-          "A blackbox job without its path, its relabeling or its module.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record BrokenProbeCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     return Scraping.of(inspection).jobs().stream()
@@ -43,8 +31,7 @@ final class BrokenProbeCheck implements Check {
         .toList();
   }
 
-  private static Optional<AuditFinding> check(
-      ScrapeConfig job, ConfigFile settings, Wiring wiring) {
+  private Optional<AuditFinding> check(ScrapeConfig job, ConfigFile settings, Wiring wiring) {
     if (job.path().equals("/probe") && !rewritesAddress(settings) && copiesAddress(settings)) {
       return defect(
           job,
@@ -99,8 +86,7 @@ final class BrokenProbeCheck implements Check {
                     && step.texts("source_labels").equals(List.of("__address__")));
   }
 
-  private static Optional<AuditFinding> checkModule(
-      ConfigFile module, Target target, Wiring wiring) {
+  private Optional<AuditFinding> checkModule(ConfigFile module, Target target, Wiring wiring) {
     List<Container> exporters = new Dependents(wiring).containersAt(target);
     List<ConfigFile> files =
         wiring.repository().documents().stream()
@@ -112,7 +98,7 @@ final class BrokenProbeCheck implements Check {
     }
     String names = Listing.of(List.copyOf(files.get(0).entries("modules").keySet()), 8);
     return Optional.of(
-        INFO.warning(
+        info.warning(
                 module.origin(),
                 "the blackbox exporter has no module " + module.text(),
                 "use one of its modules, or define this one")
@@ -125,7 +111,7 @@ final class BrokenProbeCheck implements Check {
         .contains(exporter.option("--config.file").orElse("/etc/blackbox_exporter/config.yml"));
   }
 
-  private static Optional<AuditFinding> defect(ScrapeConfig job, String mistake, String fix) {
-    return Optional.of(INFO.warning(job.origin(), "the job " + job.name() + " " + mistake, fix));
+  private Optional<AuditFinding> defect(ScrapeConfig job, String mistake, String fix) {
+    return Optional.of(info.warning(job.origin(), "the job " + job.name() + " " + mistake, fix));
   }
 }

@@ -14,10 +14,9 @@ import dev.skew.monitoring.scrape.KnownExporter;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Compares an address that a Compose service connects to with the services around it. */
-record ComposeAddresses(Wiring wiring, Container client) {
+record ComposeAddresses(Wiring wiring, Container client, Origin place) {
 
   private static final Fact NO_OTHER_HOST =
       Origin.ASSUMED.says(
@@ -31,47 +30,21 @@ record ComposeAddresses(Wiring wiring, Container client) {
   /** These hold so often that a warning which states one decides whether an alert is wired. */
   static final List<Fact> ASSUMPTIONS = List.of(NO_OTHER_HOST, NO_OTHER_NETWORK, NO_OTHER_PORT);
 
-  /** Why an address does not work. */
-  private record Defect(Level level, String message, String fix, List<Fact> evidence) {
-    Defect(Level level, String message, String fix, Fact evidence) {
-      this(level, message, fix, List.of(evidence));
-    }
-
-    /** An error is proven, and needs no assumption. */
-    Defect assuming(Fact assumption) {
-      return level == Level.ERROR
-          ? this
-          : new Defect(
-              level,
-              message,
-              fix,
-              Stream.concat(evidence.stream(), Stream.of(assumption)).toList());
-    }
-  }
-
   /** A defect counts only if each of the clients has one. */
   static Optional<AuditFinding> checkFromAll(
       Wiring wiring, List<Container> clients, Address address, Origin place) {
     List<AuditFinding> defects =
         clients.stream()
-            .flatMap(each -> new ComposeAddresses(wiring, each).check(address, place).stream())
+            .flatMap(each -> new ComposeAddresses(wiring, each, place).check(address).stream())
             .toList();
     return defects.size() < clients.size() ? Optional.empty() : defects.stream().findFirst();
   }
 
-  Optional<AuditFinding> check(Address address, Origin place) {
+  private Optional<AuditFinding> check(Address address) {
     if (client.workload().isPresent()) {
       return new ServiceAddresses(wiring, client.workload()).check(address, place);
     }
-    return defect(address)
-        .map(
-            each ->
-                WrongAddressCheck.INFO
-                    .at(place, each.level, each.message, each.fix)
-                    .because(each.evidence));
-  }
 
-  private Optional<Defect> defect(Address address) {
     if (client.network().filter(Container.Network::hasOwnLoopback).isEmpty()) {
       return checkFromHost(address);
     }
@@ -79,7 +52,7 @@ record ComposeAddresses(Wiring wiring, Container client) {
       return isOwnPort(address.port())
           ? Optional.empty()
           : Optional.of(
-              new Defect(
+              defect(
                   client.isOfficial() && !client.hasOtherFiles() ? Level.ERROR : Level.WARNING,
                   address + " is the container of " + client.name() + " itself",
                   "use the name of the service, or host.docker.internal for the host",
@@ -96,13 +69,13 @@ record ComposeAddresses(Wiring wiring, Container client) {
     if (beside.size() == 1) {
       return checkService(address, beside.get(0));
     }
-    List<Defect> defects =
+    List<AuditFinding> defects =
         services.stream().flatMap(each -> checkPort(address, each).stream()).toList();
     return defects.size() == services.size() ? Optional.of(defects.get(0)) : Optional.empty();
   }
 
   /** Docker resolves the names of services only in the networks that it creates for them. */
-  private Optional<Defect> checkFromHost(Address address) {
+  private Optional<AuditFinding> checkFromHost(Address address) {
     boolean asksOnlyHost =
         client.network().isPresent()
             && new ServiceNetwork(client).mode().equals(Optional.of(ServiceNetwork.HOST))
@@ -117,7 +90,7 @@ record ComposeAddresses(Wiring wiring, Container client) {
                     .formatted(client.name(), address.host()),
                 "use localhost and a port of the host",
                 client.origin().says("has network_mode: host"))
-            .map(each -> each.assuming(NO_OTHER_HOST))
+            .map(each -> each.because(NO_OTHER_HOST))
         : Optional.empty();
   }
 
@@ -132,7 +105,7 @@ record ComposeAddresses(Wiring wiring, Container client) {
    * Docker asks the DNS of the host for other names, so only one that looks like a service's is a
    * defect. The name of a machine cannot have an underscore.
    */
-  private Optional<Defect> checkUnknownHost(String host) {
+  private Optional<AuditFinding> checkUnknownHost(String host) {
     if (!host.matches("[a-z][a-z0-9_-]*") || wiring.hosts().hasPlaceholder()) {
       return Optional.empty();
     }
@@ -160,30 +133,30 @@ record ComposeAddresses(Wiring wiring, Container client) {
                   .get(0)
                   .origin()
                   .says("has the name " + meant.get()))
-          .map(each -> isIsolated ? each.assuming(NO_OTHER_HOST) : each);
+          .map(each -> isIsolated ? each.because(NO_OTHER_HOST) : each);
     }
     if (!isIsolated || !isNameOfService) {
-      return Optional.of(new Defect(Level.NOTE, message, fix, NO_OTHER_HOST));
+      return Optional.of(defect(Level.NOTE, message, fix, NO_OTHER_HOST));
     }
     Fact isolation = client.origin().says("joins only the networks of its own project");
     // Scripts often start an exporter, so its absence is either proven or left open.
     return Optional.of(
         KnownExporter.named(host).isPresent()
-            ? new Defect(levelOfIsolation(), message, fix, isolation)
-            : new Defect(Level.WARNING, message, fix, isolation).assuming(NO_OTHER_HOST));
+            ? defect(levelOfIsolation(), message, fix, isolation)
+            : defect(Level.WARNING, message, fix, isolation).because(NO_OTHER_HOST));
   }
 
-  private Optional<Defect> checkService(Address address, Container service) {
+  private Optional<AuditFinding> checkService(Address address, Container service) {
     Container.Network network = networkOf(service);
     if (network.hasOwnLoopback()
         && Collections.disjoint(network.networks(), networkOf(client).networks())) {
-      return Optional.of(
-          new Defect(
-                  levelOfIsolation(),
-                  client.name() + " shares no network with " + service.name(),
-                  "add both services to one network",
-                  service.origin().says("joins " + String.join(", ", network.networks())))
-              .assuming(NO_OTHER_NETWORK));
+      AuditFinding separation =
+          defect(
+              levelOfIsolation(),
+              client.name() + " shares no network with " + service.name(),
+              "add both services to one network",
+              service.origin().says("joins " + String.join(", ", network.networks())));
+      return Optional.of(unlessProven(separation, NO_OTHER_NETWORK));
     }
     return checkMode(address, service)
         .or(() -> checkListener(address, service))
@@ -191,7 +164,7 @@ record ComposeAddresses(Wiring wiring, Container client) {
   }
 
   /** A service with a {@code network_mode} joins no network of its project. */
-  private Optional<Defect> checkMode(Address address, Container service) {
+  private Optional<AuditFinding> checkMode(Address address, Container service) {
     ServiceNetwork network = new ServiceNetwork(service);
     if (!network.isOnlyNameOfService(address.host())
         || new ServiceNetwork(client).mayResolveOtherwise(address.host())) {
@@ -201,31 +174,31 @@ record ComposeAddresses(Wiring wiring, Container client) {
         .mode()
         .map(
             mode ->
-                new Defect(
-                        levelOfIsolation(),
-                        "%s cannot resolve the name of the service %s"
-                            .formatted(client.name(), address.host()),
-                        mode.equals(ServiceNetwork.HOST)
-                            ? "use host.docker.internal, and map it to host-gateway under extra_hosts of "
-                                + client.name()
-                            : "remove network_mode, or use the name of the service that has the network",
-                        service
-                            .origin()
-                            .says(
-                                "has network_mode: %s, so it joins no network of the project"
-                                    .formatted(mode)))
-                    .assuming(NO_OTHER_HOST));
+                defect(
+                    levelOfIsolation(),
+                    "%s cannot resolve the name of the service %s"
+                        .formatted(client.name(), address.host()),
+                    mode.equals(ServiceNetwork.HOST)
+                        ? "use host.docker.internal, and map it to host-gateway under extra_hosts of "
+                            + client.name()
+                        : "remove network_mode, or use the name of the service that has the network",
+                    service
+                        .origin()
+                        .says(
+                            "has network_mode: %s, so it joins no network of the project"
+                                .formatted(mode))))
+        .map(each -> unlessProven(each, NO_OTHER_HOST));
   }
 
   /** A program that Skew does not know can mean something else by the flag. */
-  private static Optional<Defect> checkListener(Address address, Container service) {
+  private Optional<AuditFinding> checkListener(Address address, Container service) {
     boolean isKnown =
         !service.hasOtherFiles() && (service.isOfficial() || KnownExporter.in(service).isPresent());
     return new ServiceNetwork(service)
         .loopbackListener(address.port())
         .map(
             listener ->
-                new Defect(
+                defect(
                     isKnown ? Level.ERROR : Level.WARNING,
                     service.name() + " accepts connections only from its own container",
                     "start it with %s=:%s".formatted(ServiceNetwork.LISTEN_FLAG, address.port()),
@@ -239,7 +212,7 @@ record ComposeAddresses(Wiring wiring, Container client) {
     return mayBeJoined ? Level.WARNING : Level.ERROR;
   }
 
-  private Optional<Defect> checkPort(Address address, Container service) {
+  private Optional<AuditFinding> checkPort(Address address, Container service) {
     Container.Network network = networkOf(service);
     if (network.ports().containsValue(address.port()) || network.mayChangePort()) {
       return Optional.empty();
@@ -250,7 +223,7 @@ record ComposeAddresses(Wiring wiring, Container client) {
               address + " has the port on the host, not that of the container",
               "use the port " + inner,
               service.origin().says("publishes " + inner + " as " + address.port()))
-          .map(each -> each.assuming(NO_OTHER_PORT));
+          .map(each -> each.because(NO_OTHER_PORT));
     }
     if (KnownExporter.in(service).filter(each -> !each.port().isEmpty()).isEmpty()) {
       return checkApplicationPort(address, service);
@@ -269,7 +242,7 @@ record ComposeAddresses(Wiring wiring, Container client) {
    * An application can serve its metrics on a port that only its code states, by convention from
    * 9000 to 9999.
    */
-  private Optional<Defect> checkApplicationPort(Address address, Container service) {
+  private Optional<AuditFinding> checkApplicationPort(Address address, Container service) {
     StatedPorts ports = new StatedPorts(wiring.repository(), service);
     // Other images often have a port for metrics that they do not publish.
     boolean isTransparent = service.hasSetting("build") || KnownExporter.in(service).isPresent();
@@ -280,7 +253,7 @@ record ComposeAddresses(Wiring wiring, Container client) {
       return Optional.empty();
     }
     return Optional.of(
-        new Defect(
+        defect(
             address.port().matches("9\\d{3}|2112") ? Level.NOTE : Level.WARNING,
             "no file gives %s the port %s".formatted(service.name(), address.port()),
             "use one of its ports, or list this one under expose if it listens there",
@@ -291,7 +264,16 @@ record ComposeAddresses(Wiring wiring, Container client) {
     return service.network().orElseThrow();
   }
 
-  private static Optional<Defect> warning(String message, String fix, Fact evidence) {
-    return Optional.of(new Defect(Level.WARNING, message, fix, evidence));
+  private AuditFinding defect(Level level, String message, String fix, Fact evidence) {
+    return ConnectionChecks.WRONG_ADDRESS.at(place, level, message, fix).because(evidence);
+  }
+
+  /** An error is proven, and so rests on no assumption. */
+  private static AuditFinding unlessProven(AuditFinding defect, Fact assumption) {
+    return defect.level() == Level.ERROR ? defect : defect.because(assumption);
+  }
+
+  private Optional<AuditFinding> warning(String message, String fix, Fact evidence) {
+    return Optional.of(defect(Level.WARNING, message, fix, evidence));
   }
 }

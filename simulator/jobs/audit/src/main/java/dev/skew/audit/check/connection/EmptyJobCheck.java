@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Spellings;
@@ -19,21 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reports the jobs that drop all of their targets, or miss the workload that they mean. */
-final class EmptyJobCheck implements Check {
-  static final CheckInfo INFO =
-      CheckInfo.of(
-          "empty-job",
-          List.of(Stage.SCRAPE),
-          "A job whose relabeling drops all of its targets. Also a job that is named after a workload but does not discover it, for example because it searches another namespace.");
-
+record EmptyJobCheck(CheckInfo info) implements Check {
   private static final Pattern IDENTITY =
       Pattern.compile(
           "_label_(app|name|k8s_app|app_kubernetes_io_name)$|_(service|endpoints|container)_name$");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
@@ -49,7 +37,7 @@ final class EmptyJobCheck implements Check {
         .toList();
   }
 
-  private static Optional<AuditFinding> checkListed(ScrapeConfig job) {
+  private Optional<AuditFinding> checkListed(ScrapeConfig job) {
     return job.settings()
         .filter(
             each ->
@@ -58,13 +46,13 @@ final class EmptyJobCheck implements Check {
                         .anyMatch(group -> !group.items("targets").isEmpty()))
         .map(
             each ->
-                INFO.warning(
+                info.warning(
                     each.originAt("relabel_configs"),
                     "relabeling drops every target of the job " + job.name(),
                     "correct the step that keeps or drops"));
   }
 
-  private static Optional<AuditFinding> checkDiscovered(ScrapeConfig job, Inspection inspection) {
+  private Optional<AuditFinding> checkDiscovered(ScrapeConfig job, Inspection inspection) {
     if (job.sightings().stream().anyMatch(Sighting::mayBeKept)) {
       return Optional.empty();
     }
@@ -113,7 +101,7 @@ final class EmptyJobCheck implements Check {
         && filter.labels().stream().anyMatch(IDENTITY.asPredicate());
   }
 
-  private static AuditFinding missed(ScrapeConfig job, Sighting sighting, Wiring wiring) {
+  private AuditFinding missed(ScrapeConfig job, Sighting sighting, Wiring wiring) {
     Manifest object = sighting.object();
     Relabeling.Filter obstacle = sighting.obstacles().get(0);
     String labels = String.join(";", obstacle.labels());
@@ -123,7 +111,7 @@ final class EmptyJobCheck implements Check {
             : "has " + LabelMatcher.equal(labels, obstacle.actual());
     String condition = obstacle.wanted().isEmpty() ? "drops it" : "keeps only " + obstacle.wanted();
     String message = "the job %s does not discover the %s".formatted(job.name(), object);
-    return INFO.warning(obstacle.origin(), message, "make the job and the manifest agree")
+    return info.warning(obstacle.origin(), message, "make the job and the manifest agree")
         .because(obstacle.origin().says(condition))
         .because(object.template().originAt("metadata").says(state))
         .unless(wiring.cluster().rivalOf(object, job.origin()));

@@ -70,7 +70,7 @@ record MetricsPaths(Wiring wiring) {
         .filter(scheme -> scheme.text().equals("https"))
         .map(
             scheme ->
-                WrongPathCheck.INFO
+                ConnectionChecks.WRONG_PATH
                     .warning(
                         scheme.origin(),
                         exporter.name() + " does not serve HTTPS",
@@ -148,7 +148,7 @@ record MetricsPaths(Wiring wiring) {
   }
 
   private static AuditFinding wrongPath(ScrapeConfig job, String path, String meant) {
-    return WrongPathCheck.INFO.warning(
+    return ConnectionChecks.WRONG_PATH.warning(
         job.origin(),
         "the job %s scrapes %s instead of %s".formatted(job.name(), path, meant),
         "use the path " + meant);

@@ -190,7 +190,7 @@ record MountReferences(Wiring wiring) {
       generator = Optional.of(Origin.ASSUMED.says("nobody copies this variant to that name"));
     }
     return Optional.of(
-        BrokenReferenceCheck.INFO
+        ConnectionChecks.BROKEN_REFERENCE
             .warning(
                 container.origin(),
                 "%s reads %s, where no configuration is mounted".formatted(container.name(), path),
@@ -219,7 +219,7 @@ record MountReferences(Wiring wiring) {
 
   private static AuditFinding unmounted(ConfigFile setting, Level level, Container container) {
     List<String> targets = container.mounts().stream().map(Mount::target).toList();
-    return BrokenReferenceCheck.INFO
+    return ConnectionChecks.BROKEN_REFERENCE
         .at(
             setting.origin(),
             level,
@@ -263,7 +263,7 @@ record MountReferences(Wiring wiring) {
         .findFirst()
         .map(
             meant ->
-                BrokenReferenceCheck.INFO
+                ConnectionChecks.BROKEN_REFERENCE
                     .warning(
                         volume.origin(),
                         "the source " + written + " does not exist, but " + meant + " does",

@@ -52,7 +52,7 @@ public record PodPorts(Wiring wiring) {
         .findFirst()
         .map(
             workload ->
-                WrongAddressCheck.INFO
+                ConnectionChecks.WRONG_ADDRESS
                     .warning(
                         place,
                         "the %s does not select the pods of the %s".formatted(service, workload),
@@ -85,7 +85,7 @@ public record PodPorts(Wiring wiring) {
             .map(each -> (each.text("name") + " " + each.text("containerPort")).strip())
             .toList();
     return Optional.of(
-        WrongAddressCheck.INFO
+        ConnectionChecks.WRONG_ADDRESS
             .warning(
                 place,
                 "the %s declares no port %s".formatted(workload, port),

@@ -47,7 +47,7 @@ record ReceiverAddresses(RoutingDeployment deployment) {
   private static Optional<AuditFinding> checkExample(Address address, Origin place) {
     return address.isExample()
         ? Optional.of(
-            WrongAddressCheck.INFO.note(
+            ConnectionChecks.WRONG_ADDRESS.note(
                 place,
                 "this address is in a domain that is reserved for examples",
                 "write the real address of the receiver"))

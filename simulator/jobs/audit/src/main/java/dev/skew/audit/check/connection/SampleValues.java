@@ -41,7 +41,7 @@ record SampleValues(RoutingDeployment deployment) {
         .findFirst()
         .map(
             each ->
-                WrongAddressCheck.INFO
+                ConnectionChecks.WRONG_ADDRESS
                     .at(
                         each.origin(),
                         isProven ? Level.WARNING : Level.NOTE,

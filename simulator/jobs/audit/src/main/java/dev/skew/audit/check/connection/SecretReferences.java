@@ -93,7 +93,7 @@ final class SecretReferences {
       return Stream.empty();
     }
     return Stream.of(
-        BrokenReferenceCheck.INFO
+        ConnectionChecks.BROKEN_REFERENCE
             .warning(
                 named.get(0).origin(),
                 "Kustomize adds a hash to the name of the %s %s, but not to a reference to it"
@@ -128,7 +128,7 @@ final class SecretReferences {
           new SecretUse(DataObject.SECRET, path.group(1), path.group(2), setting.origin()));
     }
     return Stream.of(
-        BrokenReferenceCheck.INFO.warning(
+        ConnectionChecks.BROKEN_REFERENCE.warning(
             setting.origin(),
             "Alertmanager does not mount the Secret " + path.group(1),
             "list it in the secrets of the Alertmanager, or correct the path"));
@@ -182,7 +182,7 @@ final class SecretReferences {
         .findFirst()
         .map(
             meant ->
-                BrokenReferenceCheck.INFO
+                ConnectionChecks.BROKEN_REFERENCE
                     .warning(
                         use.origin(),
                         "nothing in these files creates the %s %s"
@@ -202,7 +202,7 @@ final class SecretReferences {
       return Optional.empty();
     }
     return Optional.of(
-        BrokenReferenceCheck.INFO
+        ConnectionChecks.BROKEN_REFERENCE
             .warning(
                 use.origin(),
                 "the %s %s has no key %s".formatted(use.kind(), use.name(), use.keyToShow()),

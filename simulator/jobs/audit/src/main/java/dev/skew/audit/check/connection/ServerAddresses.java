@@ -69,7 +69,7 @@ record ServerAddresses(Wiring wiring, PrometheusServer server) {
         && !wiring.overlays().mayPatch("ports")
         && services.stream().noneMatch(each -> Monitor.mayHavePort(each, endpoint))) {
       return Optional.of(
-          WrongAddressCheck.INFO.warning(
+          ConnectionChecks.WRONG_ADDRESS.warning(
               endpoint.origin(),
               "the %s has no port named %s".formatted(services.get(0), port),
               Monitor.adviceOnPort(services.get(0), port)));
@@ -90,7 +90,7 @@ record ServerAddresses(Wiring wiring, PrometheusServer server) {
         .filter(this::isOwnAddress)
         .map(
             address ->
-                WrongAddressCheck.INFO.warning(
+                ConnectionChecks.WRONG_ADDRESS.warning(
                     target.origin(),
                     address + " is the address of Prometheus itself",
                     "use the port of Alertmanager, which is 9093 by default"));
@@ -116,7 +116,7 @@ record ServerAddresses(Wiring wiring, PrometheusServer server) {
     }
     String prefix = routePrefix(services.get(0));
     return Optional.of(
-        WrongAddressCheck.INFO
+        ConnectionChecks.WRONG_ADDRESS
             .error(
                 target.origin(),
                 "this Alertmanager serves its API under " + prefix,

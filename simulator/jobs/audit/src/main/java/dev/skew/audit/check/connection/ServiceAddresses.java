@@ -80,7 +80,7 @@ record ServiceAddresses(Wiring wiring, Optional<Manifest> client) {
         .findFirst()
         .map(
             meant ->
-                WrongAddressCheck.INFO
+                ConnectionChecks.WRONG_ADDRESS
                     .warning(
                         place,
                         "no Service in these files has the name " + name,
@@ -95,7 +95,7 @@ record ServiceAddresses(Wiring wiring, Optional<Manifest> client) {
         resemblesNamespace(namespace)
             ? wiring.cluster().rivalOf(service, place)
             : Optional.of(Origin.ASSUMED.says("no other repository deploys to " + namespace));
-    return WrongAddressCheck.INFO
+    return ConnectionChecks.WRONG_ADDRESS
         .warning(
             place,
             "the %s is not in the namespace %s".formatted(service, namespace),
@@ -130,7 +130,7 @@ record ServiceAddresses(Wiring wiring, Optional<Manifest> client) {
       return Optional.empty();
     }
     return Optional.of(
-        WrongAddressCheck.INFO
+        ConnectionChecks.WRONG_ADDRESS
             .warning(
                 place,
                 "the %s has no port %s".formatted(service, port),

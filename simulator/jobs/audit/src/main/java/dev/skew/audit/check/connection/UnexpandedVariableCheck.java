@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Part;
 import dev.skew.monitoring.routing.Integration;
@@ -13,24 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reports the variables in a file that Alertmanager gets as it is written. */
-final class UnexpandedVariableCheck implements Check {
-  static final CheckInfo INFO =
-      CheckInfo.of(
-          "unexpanded-variable",
-          List.of(Stage.DELIVER),
-          "A `${VARIABLE}` in a receiver, in a file that Compose mounts or that Flux or Argo CD applies unchanged. Alertmanager does not expand variables.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record UnexpandedVariableCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     Stream<AuditFinding> mounted =
         RoutingDeployment.in(inspection.wiring())
             .filter(RoutingDeployment::isMountedUnchanged)
-            .flatMap(UnexpandedVariableCheck::check);
+            .flatMap(this::check);
     return Stream.concat(mounted, new AppliedVariables(inspection).findings()).toList();
   }
 
@@ -39,9 +27,9 @@ final class UnexpandedVariableCheck implements Check {
     return Check.super.decides(finding) || finding.evidence().contains(AppliedVariables.ASSUMPTION);
   }
 
-  private static Stream<AuditFinding> check(RoutingDeployment deployment) {
+  private Stream<AuditFinding> check(RoutingDeployment deployment) {
     AuditFinding finding =
-        INFO.error(
+        info.error(
                 deployment.router().file().originAt("receivers"),
                 "Alertmanager does not expand the variables in these receivers",
                 "fill them in before it starts, or use a key such as api_url_file")

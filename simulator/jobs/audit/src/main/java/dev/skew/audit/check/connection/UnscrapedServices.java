@@ -60,7 +60,7 @@ record UnscrapedServices(Wiring wiring) {
                 .filter(each -> !service.program().matches("prometheus|alertmanager"));
         if (exporter.isPresent() && service.network().orElseThrow().hasOwnLoopback()) {
           findings.add(
-              UnscrapedWorkloadCheck.INFO
+              ConnectionChecks.UNSCRAPED_WORKLOAD
                   .note(
                       service.origin(),
                       "nothing scrapes the exporter " + service.name(),
@@ -106,7 +106,7 @@ record UnscrapedServices(Wiring wiring) {
         .findFirst()
         .map(
             first ->
-                UnscrapedWorkloadCheck.INFO
+                ConnectionChecks.UNSCRAPED_WORKLOAD
                     .note(
                         first.origin(),
                         "no job scrapes or probes " + names + " directly",

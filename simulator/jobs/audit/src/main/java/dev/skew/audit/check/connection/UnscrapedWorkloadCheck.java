@@ -14,18 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Names what nothing scrapes. An alert that needs its metrics gets a finding of its own. */
-final class UnscrapedWorkloadCheck implements Check {
-  static final CheckInfo INFO =
-      CheckInfo.of(
-          "unscraped-workload",
-          List.of(),
-          "An exporter or an application that no job scrapes or probes.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record UnscrapedWorkloadCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     return Stream.concat(
@@ -34,7 +23,7 @@ final class UnscrapedWorkloadCheck implements Check {
         .toList();
   }
 
-  private static Optional<AuditFinding> inCluster(Wiring wiring, Scraping scraping) {
+  private Optional<AuditFinding> inCluster(Wiring wiring, Scraping scraping) {
     boolean discovers =
         scraping.jobs().stream()
             .flatMap(job -> job.targets().stream())
@@ -60,7 +49,7 @@ final class UnscrapedWorkloadCheck implements Check {
         .findFirst()
         .map(
             first ->
-                INFO.note(
+                info.note(
                     first.file().origin(),
                     "no job or monitor in these files scrapes " + names,
                     "add one for each workload whose failure should alert"));

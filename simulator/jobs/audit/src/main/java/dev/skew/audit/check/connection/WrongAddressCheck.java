@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.ConfigFile;
@@ -19,23 +18,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports the targets, Alertmanagers and receivers that cannot be reached. */
-final class WrongAddressCheck implements Check {
-  static final CheckInfo INFO =
-      CheckInfo.of(
-          "wrong-address",
-          List.of(Stage.SCRAPE, Stage.DELIVER),
-          "A target, Alertmanager or receiver that cannot be reached. Examples are a wrong host or port, `localhost` for another container, two containers that share no network, a Service that does not select its pods, and a receiver with a sample value such as `your-password`.");
-
+record WrongAddressCheck(CheckInfo info) implements Check {
   /**
    * The ports of PostgreSQL, MySQL, Redis, MongoDB, AMQP and Memcached, which do not speak HTTP.
    */
   private static final List<String> STORE_PORTS =
       List.of("5432", "3306", "6379", "27017", "5672", "11211");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
@@ -62,7 +50,7 @@ final class WrongAddressCheck implements Check {
                 || ComposeAddresses.ASSUMPTIONS.stream().anyMatch(finding.evidence()::contains)));
   }
 
-  private static Stream<AuditFinding> checkJob(ScrapeConfig job, Wiring wiring) {
+  private Stream<AuditFinding> checkJob(ScrapeConfig job, Wiring wiring) {
     return Stream.concat(
         job.targets().stream()
             .flatMap(
@@ -89,13 +77,13 @@ final class WrongAddressCheck implements Check {
                     .stream());
   }
 
-  private static Optional<AuditFinding> checkProtocol(Target target) {
+  private Optional<AuditFinding> checkProtocol(Target target) {
     return target
         .address()
         .filter(address -> target.workload().isEmpty() && STORE_PORTS.contains(address.port()))
         .map(
             address ->
-                INFO.warning(
+                info.warning(
                     target.origin(),
                     address + " has the port of a database or broker, which serves no metrics",
                     "use the host and the port of its exporter"));

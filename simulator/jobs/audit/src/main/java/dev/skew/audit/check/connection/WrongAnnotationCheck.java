@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.PartialLabels;
@@ -20,23 +19,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Checks the annotations with which pods and Services ask to be scraped. */
-final class WrongAnnotationCheck implements Check {
-  static final CheckInfo INFO =
-      CheckInfo.of(
-          "wrong-annotation",
-          List.of(Stage.SCRAPE),
-          "`prometheus.io` annotations that are misspelled, incomplete, or on a workload instead of its pods.");
-
+record WrongAnnotationCheck(CheckInfo info) implements Check {
   private static final String SCRAPE = "prometheus.io/scrape";
   private static final String PORT = "prometheus.io/port";
   private static final String PATH = "prometheus.io/path";
   private static final Vocabulary KEYS =
       new Vocabulary(List.of(SCRAPE, PORT, PATH, "prometheus.io/scheme"));
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
@@ -47,8 +35,7 @@ final class WrongAnnotationCheck implements Check {
         .toList();
   }
 
-  private static List<AuditFinding> check(
-      List<Manifest> objects, String role, Inspection inspection) {
+  private List<AuditFinding> check(List<Manifest> objects, String role, Inspection inspection) {
     Wiring wiring = inspection.wiring();
     Scraping scraping = Scraping.of(inspection);
     String label = role + "_annotation_prometheus_io_scrape";
@@ -89,7 +76,7 @@ final class WrongAnnotationCheck implements Check {
                 .toList());
   }
 
-  private static List<AuditFinding> checkKeys(Manifest object, PartialLabels annotations) {
+  private List<AuditFinding> checkKeys(Manifest object, PartialLabels annotations) {
     List<AuditFinding> defects = new ArrayList<>();
     for (String key : annotations.names()) {
       Origin place = object.template().originAt("metadata", "annotations", key);
@@ -98,20 +85,20 @@ final class WrongAnnotationCheck implements Check {
           .ifPresent(
               meant ->
                   defects.add(
-                      INFO.warning(
+                      info.warning(
                           place, "the annotation " + key + " is misspelled", "write " + meant)));
     }
     return defects;
   }
 
-  private static Optional<AuditFinding> checkRequest(Manifest object, PartialLabels annotations) {
+  private Optional<AuditFinding> checkRequest(Manifest object, PartialLabels annotations) {
     Origin place = object.template().originAt("metadata", "annotations");
     String value = annotations.value(SCRAPE).orElse("true");
     String start = "nothing scrapes the " + object + ": ";
     String fix = "set " + SCRAPE + ": \"true\"";
     if (value.isEmpty() && object.file().isTrue("metadata", "annotations", SCRAPE)) {
       return Optional.of(
-          INFO.warning(
+          info.warning(
               object.file().originAt("metadata", "annotations"),
               start + "its pods do not inherit its annotations",
               "move them to spec.template.metadata"));
@@ -122,6 +109,6 @@ final class WrongAnnotationCheck implements Check {
     }
     String reason = value.isEmpty() ? "it lacks " + SCRAPE : SCRAPE + " is " + value;
     return Optional.of(
-        INFO.at(place, value.equals("false") ? Level.NOTE : Level.WARNING, start + reason, fix));
+        info.at(place, value.equals("false") ? Level.NOTE : Level.WARNING, start + reason, fix));
   }
 }

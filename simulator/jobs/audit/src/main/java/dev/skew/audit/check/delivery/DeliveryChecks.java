@@ -1,21 +1,63 @@
 package dev.skew.audit.check.delivery;
 
 import dev.skew.audit.check.Check;
+import dev.skew.audit.check.CheckInfo;
+import dev.skew.audit.finding.Stage;
 import java.util.List;
 
-/** Lists the checks of this package. */
+/** Lists and describes the checks of this package. */
 public final class DeliveryChecks {
+  public static final CheckInfo INHIBITED_PAGE =
+      CheckInfo.of(
+          "inhibited-page",
+          List.of(Stage.DELIVER),
+          "An inhibition by which a heartbeat mutes alerts, or by which a warning or an unrelated alert mutes urgent ones.");
+  public static final CheckInfo NO_PAGER =
+      CheckInfo.of(
+          "no-pager",
+          List.of(),
+          "A routing that delivers urgent alerts, but has no receiver that [counts as a pager](../alerts/rules.md#what-counts-as-a-page).");
+  public static final CheckInfo NOT_DELIVERED =
+      CheckInfo.of(
+          "not-delivered",
+          List.of(Stage.DELIVER),
+          "An alert that fires, but is lost or held up on its way. Examples are a receiver without an integration, a missing `namespace` label that an AlertmanagerConfig needs, a route that is always muted, and a call of an undefined template.");
+
   public static final List<Check> ALL =
       List.of(
-          new NoAlertmanagerCheck(),
-          new NotDeliveredCheck(),
-          new MisspelledLabelCheck(),
-          new UnreachableRouteCheck(),
-          new UnreachableReceiverCheck(),
-          new UnusedRouteCheck(),
-          new InhibitedPageCheck(),
-          new NoPagerCheck(),
-          new NoHeartbeatCheck());
+          new NoAlertmanagerCheck(
+              CheckInfo.of(
+                  "no-alertmanager",
+                  List.of(Stage.DELIVER),
+                  "A Prometheus that evaluates alerts and sends them nowhere, or to an Alertmanager without replicas.")),
+          new NotDeliveredCheck(NOT_DELIVERED),
+          new MisspelledLabelCheck(
+              CheckInfo.of(
+                  "misspelled-label",
+                  List.of(Stage.SCRAPE),
+                  "A label or value in a rule that almost matches a route, an inhibition or a manifest, such as `severity: critcal`. Also a missing or unusual severity that keeps an alert off the route for pages.")),
+          new UnreachableRouteCheck(
+              CheckInfo.of(
+                  "unreachable-route",
+                  List.of(Stage.DELIVER),
+                  "A route that no alert can take: an earlier route takes all of its alerts, its matchers contradict each other, or it compares a regular expression with `=` instead of `=~`.")),
+          new UnreachableReceiverCheck(
+              CheckInfo.of(
+                  "unreachable-receiver",
+                  List.of(Stage.DELIVER),
+                  "A receiver that no route can lead to.")),
+          new UnusedRouteCheck(
+              CheckInfo.of(
+                  "unused-route",
+                  List.of(Stage.DELIVER),
+                  "A route that none of your alerts takes.")),
+          new InhibitedPageCheck(INHIBITED_PAGE),
+          new NoPagerCheck(NO_PAGER),
+          new NoHeartbeatCheck(
+              CheckInfo.of(
+                  "no-heartbeat",
+                  List.of(),
+                  "A Prometheus or Alertmanager that could stop without anyone noticing.")));
 
   private DeliveryChecks() {}
 }

@@ -6,7 +6,6 @@ import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.RoutedAlert;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Origin;
@@ -23,18 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Reports the inhibitions that mute alerts for the wrong reason. */
-public final class InhibitedPageCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "inhibited-page",
-          List.of(Stage.DELIVER),
-          "An inhibition by which a heartbeat mutes alerts, or by which a warning or an unrelated alert mutes urgent ones.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record InhibitedPageCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     List<AuditFinding> findings = new ArrayList<>();
@@ -52,7 +40,7 @@ public final class InhibitedPageCheck implements Check {
     return findings;
   }
 
-  private static List<AuditFinding> check(
+  private List<AuditFinding> check(
       RoutedTree tree, Inhibition rule, Origin place, List<Inhibitor> firing) {
     Map<String, List<Inhibitor>> sources = sourcesOf(rule, firing);
     List<AuditFinding> findings = new ArrayList<>();
@@ -104,11 +92,11 @@ public final class InhibitedPageCheck implements Check {
     return rule.equal().contains("alertname") ? alert.name() : "";
   }
 
-  private static AuditFinding permanent(
+  private AuditFinding permanent(
       Inhibition rule, Origin place, Inhibitor source, RoutedAlert target) {
     boolean isIntended = target.isInformational() || RoutedTree.namesAlerts(rule.target());
     AuditFinding finding =
-        INFO.at(
+        info.at(
                 place,
                 isIntended ? Level.NOTE : Level.ERROR,
                 target.isUrgent()
@@ -124,11 +112,11 @@ public final class InhibitedPageCheck implements Check {
         : finding.asNote().affecting(List.of(target.name()));
   }
 
-  private static Optional<AuditFinding> occasional(
+  private Optional<AuditFinding> occasional(
       Inhibition rule, Origin place, Inhibitor source, RoutedAlert target) {
     if (source.isMinor()) {
       return Optional.of(
-          INFO.at(
+          info.at(
                   place,
                   RoutedTree.namesAlerts(rule.source()) ? Level.NOTE : Level.WARNING,
                   "this rule lets an alert that is not urgent mute urgent ones",
@@ -139,7 +127,7 @@ public final class InhibitedPageCheck implements Check {
         && rule.equal().stream()
             .allMatch(name -> source.labels().lacks(name) && target.labels().lacks(name))) {
       return Optional.of(
-          INFO.note(
+          info.note(
                   place,
                   "equal does not restrict this rule, because a label that both alerts lack counts as equal",
                   "name labels that the alerts have")

@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.Trace;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.operator.OperatorSelection;
@@ -13,24 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Reports the servers that send their alerts nowhere. */
-public final class NoAlertmanagerCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "no-alertmanager",
-          List.of(Stage.DELIVER),
-          "A Prometheus that evaluates alerts and sends them nowhere, or to an Alertmanager without replicas.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record NoAlertmanagerCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     Stream<AuditFinding> unsent =
         inspection.traces().stream()
             .filter(each -> !each.server().alerting().isConfigured().isPossible())
-            .map(NoAlertmanagerCheck::unsent);
+            .map(this::unsent);
     Stream<AuditFinding> stopped =
         inspection.wiring().operator().alertmanagers().stream()
             .map(OperatorSelection::isStarted)
@@ -39,8 +27,8 @@ public final class NoAlertmanagerCheck implements Check {
     return Stream.concat(unsent, stopped).toList();
   }
 
-  private static AuditFinding stopped(Fact cause, List<Trace> traces) {
-    return INFO.error(
+  private AuditFinding stopped(Fact cause, List<Trace> traces) {
+    return info.error(
             cause.origin(),
             "this Alertmanager has no replicas, so no alert arrives",
             "run at least one")
@@ -51,10 +39,10 @@ public final class NoAlertmanagerCheck implements Check {
                 .toList());
   }
 
-  private static AuditFinding unsent(Trace trace) {
+  private AuditFinding unsent(Trace trace) {
     List<Fact> evidence = trace.server().alerting().isConfigured().evidence();
     boolean isVmalert = trace.server().rules() instanceof RemoteRuler;
-    return INFO.error(
+    return info.error(
             evidence.get(0).origin(),
             "this "
                 + (isVmalert ? "vmalert" : "Prometheus")

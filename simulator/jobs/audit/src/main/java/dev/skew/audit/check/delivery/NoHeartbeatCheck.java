@@ -16,18 +16,7 @@ import java.util.List;
  * Asks whether anyone would notice a dead Prometheus or Alertmanager. Another system can watch
  * them.
  */
-public final class NoHeartbeatCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "no-heartbeat",
-          List.of(),
-          "A Prometheus or Alertmanager that could stop without anyone noticing.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record NoHeartbeatCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     if (inspection.wiring().firstUnread(Subject.RULES).isPresent()) {
@@ -58,18 +47,18 @@ public final class NoHeartbeatCheck implements Check {
     return server.isRunning() || server.rules() instanceof RulePatterns;
   }
 
-  private static AuditFinding unwatched(PrometheusServer server, List<Trace> heartbeats) {
+  private AuditFinding unwatched(PrometheusServer server, List<Trace> heartbeats) {
     String message = "nothing in these inputs would report a dead Prometheus or Alertmanager";
     String receiver = "to an outside service that pages when it stops arriving";
     if (heartbeats.isEmpty()) {
-      return INFO.note(
+      return info.note(
               server.origin(),
               message,
               "add an alert with the expression vector(1), and route it " + receiver)
           .because(server.origin().says("loads no alert that always fires"));
     }
     AlertName alert = heartbeats.get(0).alert();
-    return INFO.note(alert.origin(), message, "route this alert " + receiver)
+    return info.note(alert.origin(), message, "route this alert " + receiver)
         .because(alert.origin().says(alert + " always fires, but reaches no one"));
   }
 }

@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.Trace;
 import dev.skew.monitoring.routing.Router;
 import dev.skew.observe.pager.PagingPolicy;
@@ -15,29 +14,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports the alerts that fire, but are lost on the way to an integration. */
-public final class NotDeliveredCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "not-delivered",
-          List.of(Stage.DELIVER),
-          "An alert that fires, but is lost or held up on its way. Examples are a receiver without an integration, a missing `namespace` label that an AlertmanagerConfig needs, a route that is always muted, and a call of an undefined template.");
-
+record NotDeliveredCheck(CheckInfo info) implements Check {
   private static final long HOUR_MILLIS = 3_600_000;
 
   @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
-  @Override
   public List<AuditFinding> run(Inspection inspection) {
-    BrokenTemplates templates = new BrokenTemplates(INFO, inspection.wiring());
+    BrokenTemplates templates = new BrokenTemplates(info, inspection.wiring());
     Stream<AuditFinding> inTrees =
         RoutedTree.allOf(inspection)
             .flatMap(
                 tree ->
                     Stream.of(
-                        new LostAlerts(INFO, tree).findings(),
+                        new LostAlerts(info, tree).findings(),
                         muted(tree.router()),
                         delayed(tree),
                         templates.in(tree.router())))
@@ -45,17 +33,17 @@ public final class NotDeliveredCheck implements Check {
     Stream<AuditFinding> dropped =
         inspection.traces().stream()
             .filter(each -> each.isLoaded().isPossible() && each.delivery().droppedAt().isPresent())
-            .map(NotDeliveredCheck::dropped);
+            .map(this::dropped);
     return Stream.concat(dropped, inTrees).toList();
   }
 
   /** Teams drop alerts that are not urgent on purpose. */
-  private static AuditFinding dropped(Trace trace) {
+  private AuditFinding dropped(Trace trace) {
     boolean isUrgent =
         Optional.ofNullable(trace.rule().labels().get("severity"))
             .filter(each -> PagingPolicy.isUrgent(each.text()))
             .isPresent();
-    return INFO.at(
+    return info.at(
             trace.delivery().droppedAt().orElseThrow(),
             isUrgent ? Level.ERROR : Level.NOTE,
             "this relabeling step drops alerts before they reach Alertmanager",
@@ -64,12 +52,12 @@ public final class NotDeliveredCheck implements Check {
         .breaking(trace.part());
   }
 
-  private static Stream<AuditFinding> muted(Router router) {
+  private Stream<AuditFinding> muted(Router router) {
     return router.routes().stream()
         .filter(route -> router.delivers(route).isPossible() && MutedTimes.isAlwaysMuted(route))
         .map(
             route ->
-                INFO.at(
+                info.at(
                         router.originOf(route),
                         RoutedTree.namesAlerts(route.matchers()) ? Level.NOTE : Level.ERROR,
                         "the route to " + Quotes.quote(route.receiver()) + " is muted at all times",
@@ -79,7 +67,7 @@ public final class NotDeliveredCheck implements Check {
                     .breaking(router.partOf(route)));
   }
 
-  private static Stream<AuditFinding> delayed(RoutedTree tree) {
+  private Stream<AuditFinding> delayed(RoutedTree tree) {
     return tree.loaded()
         .filter(
             alert ->
@@ -89,7 +77,7 @@ public final class NotDeliveredCheck implements Check {
                     && !alert.receivers().isEmpty())
         .map(
             alert ->
-                INFO.warning(
+                info.warning(
                         tree.router().originOf(alert.matches().get(0).route()),
                         "urgent alerts wait an hour or more for their first notification",
                         "shorten group_wait")

@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.RoutedAlert;
 import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.routing.Router;
@@ -16,22 +15,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports the receivers with an integration that no label set can reach. */
-public final class UnreachableReceiverCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "unreachable-receiver", List.of(Stage.DELIVER), "A receiver that no route can lead to.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record UnreachableReceiverCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
-    return RoutedTree.allOf(inspection).flatMap(UnreachableReceiverCheck::check).toList();
+    return RoutedTree.allOf(inspection).flatMap(this::check).toList();
   }
 
-  private static Stream<AuditFinding> check(RoutedTree tree) {
+  private Stream<AuditFinding> check(RoutedTree tree) {
     Router router = tree.router();
     if (router.routes().stream().anyMatch(route -> Placeholders.areIn(route.receiver()))) {
       return Stream.empty();
@@ -41,7 +31,7 @@ public final class UnreachableReceiverCheck implements Check {
         .map(each -> unreachable(tree, each));
   }
 
-  private static AuditFinding unreachable(RoutedTree tree, Receiver receiver) {
+  private AuditFinding unreachable(RoutedTree tree, Receiver receiver) {
     Router router = tree.router();
     String message = "nothing can reach the receiver " + Quotes.quote(receiver.name());
     boolean isOnlyPager =
@@ -50,7 +40,7 @@ public final class UnreachableReceiverCheck implements Check {
     Stream<RoutedAlert> unpaged = isOnlyPager ? tree.unpaged() : Stream.empty();
     Optional<Route> catchAll = tree.reachability().catchAllBelow(receiver.name());
     if (catchAll.isEmpty()) {
-      return INFO.warning(router.originOf(receiver), message, "add a route to it, or remove it")
+      return info.warning(router.originOf(receiver), message, "add a route to it, or remove it")
           .because(router.originOf(router.routing().root()).says("no route names it"))
           .affecting(unpaged.map(RoutedAlert::name).toList());
     }
@@ -60,7 +50,7 @@ public final class UnreachableReceiverCheck implements Check {
         child.isContinued() && router.branches().isEmpty()
             ? tree.loaded().filter(each -> each.endsAt(child))
             : Stream.empty();
-    return INFO.warning(
+    return info.warning(
             router.originOf(receiver),
             message,
             "add a last child route without matchers for this receiver")

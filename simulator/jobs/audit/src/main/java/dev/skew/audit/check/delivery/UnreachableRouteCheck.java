@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.RoutedAlert;
 import dev.skew.kernel.text.Listing;
 import dev.skew.monitoring.evidence.Origin;
@@ -17,18 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reports the routes that no label set can take. */
-public final class UnreachableRouteCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "unreachable-route",
-          List.of(Stage.DELIVER),
-          "A route that no alert can take: an earlier route takes all of its alerts, its matchers contradict each other, or it compares a regular expression with `=` instead of `=~`.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record UnreachableRouteCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     List<AuditFinding> findings = new ArrayList<>();
@@ -43,7 +31,7 @@ public final class UnreachableRouteCheck implements Check {
     return findings;
   }
 
-  private static AuditFinding blocked(RoutedTree tree, Reachability.Blocked blocked) {
+  private AuditFinding blocked(RoutedTree tree, Reachability.Blocked blocked) {
     Route route = blocked.child().route();
     List<LabelMatcher> needed = blocked.child().needed();
     Origin place = tree.router().originOf(route);
@@ -54,7 +42,7 @@ public final class UnreachableRouteCheck implements Check {
       boolean isFallback =
           route.matchers().isEmpty()
               && route.receiver().equals(blocked.child().parent().receiver());
-      return INFO.warning(
+      return info.warning(
               place, message, "move the route before that one, or set continue: true there")
           .because(
               tree.router()
@@ -62,7 +50,7 @@ public final class UnreachableRouteCheck implements Check {
                   .says("this earlier route takes all of its alerts"))
           .affecting(isFallback ? List.of() : missing(tree, route, needed));
     }
-    return INFO.warning(
+    return info.warning(
             place, message, "list the values in one regular expression, or move the route")
         .because(place.says("no alert satisfies " + Listing.of(needed, 6)))
         .affecting(
@@ -77,10 +65,10 @@ public final class UnreachableRouteCheck implements Check {
         && !Placeholders.areIn(matcher.value());
   }
 
-  private static AuditFinding wrongOperator(
+  private AuditFinding wrongOperator(
       RoutedTree tree, Reachability.Child child, LabelMatcher matcher) {
     AuditFinding finding =
-        INFO.warning(
+        info.warning(
             tree.router().originOf(child.route()),
             matcher + " compares a regular expression as plain text",
             "use =~ or match_re");

@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.RoutedAlert;
 import dev.skew.kernel.text.Listing;
 import dev.skew.monitoring.evidence.Answer;
@@ -25,16 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Reports the routes that some label set could take, but none of the team's alerts does. */
-public final class UnusedRouteCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "unused-route", List.of(Stage.DELIVER), "A route that none of your alerts takes.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record UnusedRouteCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     boolean hasAllRules =
@@ -45,12 +35,10 @@ public final class UnusedRouteCheck implements Check {
                         each.unit().problems().isEmpty()
                             && (each.unit().form() != RuleUnit.Form.FOREIGN
                                 || !each.loaders().isEmpty()));
-    return hasAllRules
-        ? RoutedTree.allOf(inspection).flatMap(UnusedRouteCheck::check).toList()
-        : List.of();
+    return hasAllRules ? RoutedTree.allOf(inspection).flatMap(this::check).toList() : List.of();
   }
 
-  private static Stream<AuditFinding> check(RoutedTree tree) {
+  private Stream<AuditFinding> check(RoutedTree tree) {
     Set<Integer> taken = new TreeSet<>();
     Set<String> reached = new TreeSet<>();
     for (RoutedAlert alert : tree.alerts()) {
@@ -78,7 +66,7 @@ public final class UnusedRouteCheck implements Check {
         .filter(each -> hasAllAlerts || !each.alerts().isEmpty());
   }
 
-  private static Optional<AuditFinding> preempted(RoutedTree tree, Reachability.Child child) {
+  private Optional<AuditFinding> preempted(RoutedTree tree, Reachability.Child child) {
     Route route = child.route();
     // The alerts that earlier routes take do not miss a fallback.
     List<RoutedAlert> missing =
@@ -90,7 +78,7 @@ public final class UnusedRouteCheck implements Check {
         .findFirst()
         .map(
             alert ->
-                INFO.warning(
+                info.warning(
                         tree.router().originOf(route),
                         "earlier routes take every alert that matches the route to "
                             + Quotes.quote(route.receiver()),
@@ -103,7 +91,7 @@ public final class UnusedRouteCheck implements Check {
   }
 
   /** This is a defect if the route is meant for pages, while urgent alerts pass it by. */
-  private static AuditFinding unmatched(
+  private AuditFinding unmatched(
       RoutedTree tree, Reachability.Child child, boolean isReachedOtherwise) {
     Route route = child.route();
     Origin place = tree.router().originOf(route);
@@ -111,7 +99,7 @@ public final class UnusedRouteCheck implements Check {
         (isReachedOtherwise ? "no alert takes this route to " : "no alert reaches the receiver ")
             + Quotes.quote(route.receiver());
     AuditFinding finding =
-        INFO.warning(
+        info.warning(
                 place,
                 message,
                 "make the matchers and the labels of the rules agree, or remove the route")

@@ -6,7 +6,6 @@ import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Part;
@@ -18,18 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reports the settings with which Grafana cannot evaluate or deliver an alert. */
-public final class BrokenProvisioningCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "broken-provisioning",
-          List.of(Stage.LOAD, Stage.DELIVER),
-          "A defect in the provisioning of Grafana, such as a missing data source or contact point, two rules with one `uid`, or email without SMTP.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+public record BrokenProvisioningCheck(CheckInfo info) implements Check {
   @Override
   public boolean namesUntracedAlerts() {
     return true;
@@ -55,10 +43,10 @@ public final class BrokenProvisioningCheck implements Check {
     return findings;
   }
 
-  private static AuditFinding finding(ProvisioningDefect defect, Map<AlertName, List<Part>> ways) {
+  private AuditFinding finding(ProvisioningDefect defect, Map<AlertName, List<Part>> ways) {
     Level level = defect.isReal().answer() == Answer.YES ? Level.ERROR : Level.NOTE;
     AuditFinding finding =
-        INFO.at(defect.place(), level, defect.message(), defect.fix())
+        info.at(defect.place(), level, defect.message(), defect.fix())
             .because(defect.isReal().evidence());
     if (defect.rule().isEmpty()) {
       return finding.breaking(defect.parts());

@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.PlacedUnit;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Answer;
@@ -34,21 +33,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Reports what a real program refuses. */
-public final class InvalidFileCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "invalid-file",
-          List.of(Stage.LOAD, Stage.SCRAPE, Stage.DELIVER),
-          "A configuration, rule file or resource that a program such as Prometheus or Alertmanager would refuse. One invalid rule file keeps the Prometheus that loads it from starting.");
-
+record InvalidFileCheck(CheckInfo info) implements Check {
   private static final int MAX_PROBLEMS = 5;
   private static final Pattern MONITORING =
       Pattern.compile("(?i)prometheus|alert|grafana|exporter|monitor|metrics");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
@@ -76,16 +64,16 @@ public final class InvalidFileCheck implements Check {
     return true;
   }
 
-  private static AuditFinding findingOf(Objection objection) {
+  private AuditFinding findingOf(Objection objection) {
     Level level = objection.kind() == Objection.Kind.UNINTERPRETED_KEY ? Level.NOTE : Level.ERROR;
-    return INFO.at(objection.place(), level, objection.message(), objection.fix())
+    return info.at(objection.place(), level, objection.message(), objection.fix())
         .breaking(objection.parts())
         .unless(objection.unless());
   }
 
-  private static List<AuditFinding> unparsed(UnreadFile file, Wiring wiring) {
+  private List<AuditFinding> unparsed(UnreadFile file, Wiring wiring) {
     List<PrometheusServer> servers = wiring.servers();
-    AuditFinding finding = INFO.error(file.origin(), file.detail(), "correct the file");
+    AuditFinding finding = info.error(file.origin(), file.detail(), "correct the file");
     boolean hasRules = file.subjects().contains(Subject.RULES);
     List<Part> stopped = new ArrayList<>();
     List<Part> endangered = new ArrayList<>();
@@ -105,7 +93,7 @@ public final class InvalidFileCheck implements Check {
     if (!endangered.isEmpty()) {
       return List.of(
           finding,
-          INFO.note(
+          info.note(
                   file.origin(),
                   "Prometheus does not start if it is given this file",
                   finding.fix())
@@ -175,14 +163,14 @@ public final class InvalidFileCheck implements Check {
         && loader.isLoaded().answer() == Answer.YES;
   }
 
-  private static AuditFinding invalidRules(PlacedUnit placed) {
+  private AuditFinding invalidRules(PlacedUnit placed) {
     RuleUnit unit = placed.unit();
     List<PlacedUnit.Loader> stopped =
         placed.loaders().stream().filter(InvalidFileCheck::readsFile).toList();
     List<Part> parts = new ArrayList<>(List.of(unit.part()));
     stopped.forEach(each -> parts.add(each.server().part()));
     AuditFinding finding =
-        INFO.error(
+        info.error(
                 unit.problems().get(0).origin(),
                 "the rules are invalid, so "
                     + (stopped.isEmpty() ? "none of them is loaded" : "Prometheus does not start"),
@@ -193,7 +181,7 @@ public final class InvalidFileCheck implements Check {
   }
 
   /** What is valid for other versions or other rulers, but not for this server. */
-  private static List<AuditFinding> refusedBy(PlacedUnit.Loader loader) {
+  private List<AuditFinding> refusedBy(PlacedUnit.Loader loader) {
     RuleUnit unit = loader.unit();
     PrometheusServer server = loader.server();
     List<Objection> objections = List.of();

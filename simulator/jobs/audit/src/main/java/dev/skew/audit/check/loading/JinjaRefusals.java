@@ -47,7 +47,7 @@ record JinjaRefusals(Wiring wiring) {
       return Optional.empty();
     }
     AuditFinding finding =
-        InvalidFileCheck.INFO.error(
+        LoadingChecks.INVALID_FILE.error(
             Origin.stated(file, action.line()),
             "Jinja cannot render this file, because it takes the braces of a Go template for its own",
             "put that template between {% raw %} and {% endraw %}");

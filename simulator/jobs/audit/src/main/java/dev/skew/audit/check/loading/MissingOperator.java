@@ -54,7 +54,7 @@ final class MissingOperator {
         .flatMap(rules -> plainServers.stream().filter(each -> isKeptWith(rules, each)).findFirst())
         .map(
             server ->
-                NotLoadedCheck.INFO
+                LoadingChecks.NOT_LOADED
                     .warning(
                         unit.file().origin(),
                         "no operator reads this PrometheusRule",

@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.kernel.text.Listing;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Answer;
@@ -23,18 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports the patterns that match no file. */
-public final class MissingRuleFileCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "missing-rule-file",
-          List.of(Stage.LOAD),
-          "A `rule_files` pattern that matches no file, which Prometheus accepts silently.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record MissingRuleFileCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     List<AuditFinding> findings = new ArrayList<>();
@@ -51,7 +39,7 @@ public final class MissingRuleFileCheck implements Check {
     return findings;
   }
 
-  private static Optional<AuditFinding> check(
+  private Optional<AuditFinding> check(
       RulePatterns.Entry entry, RulePatterns patterns, Wiring wiring) {
     if (!entry.isKnown()) {
       return misspelling(entry, patterns, wiring);
@@ -63,7 +51,7 @@ public final class MissingRuleFileCheck implements Check {
         .container()
         .map(
             container ->
-                INFO.note(
+                info.note(
                         entry.origin(),
                         entry.path() + " matches no file",
                         "mount the rules at this path, or correct the path")
@@ -92,7 +80,7 @@ public final class MissingRuleFileCheck implements Check {
   }
 
   /** Without a mount, a pattern is suspect only if it narrowly misses a file beside it. */
-  private static Optional<AuditFinding> misspelling(
+  private Optional<AuditFinding> misspelling(
       RulePatterns.Entry entry, RulePatterns patterns, Wiring wiring) {
     String wanted = FileNames.last(entry.path());
     if (wiring.containers().stream()
@@ -120,7 +108,7 @@ public final class MissingRuleFileCheck implements Check {
         .findFirst()
         .map(
             first ->
-                INFO.warning(
+                info.warning(
                         entry.origin(),
                         wanted + " does not match " + FileNames.last(first.file().id()),
                         "correct the pattern, or rename the file")

@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
@@ -33,23 +32,12 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Reports the resources that their kustomization omits, or cannot build. */
-public final class NotDeployedCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "not-deployed",
-          List.of(Stage.LOAD, Stage.SCRAPE, Stage.DELIVER),
-          "A monitor, an exporter or a configuration that its kustomization omits. Also a kustomization with monitoring that lists a missing file.");
-
+record NotDeployedCheck(CheckInfo info) implements Check {
   private static final String MESSAGE = "no kustomization or script deploys this file";
   private static final String FIX = "add it to resources, or delete it";
   private static final Fact IS_NOT_CREATED =
       Origin.ASSUMED.says(
           "your deployment does not create the missing files that a kustomization lists");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
@@ -64,7 +52,7 @@ public final class NotDeployedCheck implements Check {
     for (Manifest resource : wiring.repository().manifests()) {
       ConfigFile file = resource.file();
       if (!resource.isGenerated() && concernsMonitoring(resource) && seen.add(file.id())) {
-        omission(resource, INFO, inspection)
+        omission(resource, info, inspection)
             .ifPresent(
                 finding -> {
                   List<Part> parts = partsIn(Set.of(file.id()), wiring);
@@ -87,7 +75,7 @@ public final class NotDeployedCheck implements Check {
   }
 
   /** What an intact build also includes, such as a shared base, is still deployed. */
-  private static List<AuditFinding> refusals(Wiring wiring) {
+  private List<AuditFinding> refusals(Wiring wiring) {
     List<MissingFile> missing = MissingFile.in(wiring.deployment());
     if (missing.isEmpty()) {
       return List.of();
@@ -118,9 +106,9 @@ public final class NotDeployedCheck implements Check {
     return findings;
   }
 
-  private static AuditFinding refusal(MissingFile file, List<Part> lost) {
+  private AuditFinding refusal(MissingFile file, List<Part> lost) {
     AuditFinding finding =
-        INFO.warning(
+        info.warning(
             file.place(),
             "Kustomize builds nothing from this kustomization while " + file.path() + " is missing",
             "add the file, correct its path, or remove the entry");

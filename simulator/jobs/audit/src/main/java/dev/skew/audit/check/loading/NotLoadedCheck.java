@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.PlacedUnit;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Fact;
@@ -18,13 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Reports the rules that reach no server. */
-public final class NotLoadedCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "not-loaded",
-          List.of(Stage.LOAD),
-          "Rules that no server loads, for example because no `rule_files` pattern or `ruleSelector` matches them, or because their kustomization omits them.");
-
+record NotLoadedCheck(CheckInfo info) implements Check {
   private static final RemoteRuler.Omission UNSELECTED =
       new RemoteRuler.Omission(
           "no Prometheus selects this PrometheusRule",
@@ -42,11 +35,6 @@ public final class NotLoadedCheck implements Check {
       Origin.ASSUMED.says("nobody applies by hand the rules that a kustomization omits");
 
   @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
-  @Override
   public List<AuditFinding> run(Inspection inspection) {
     List<AuditFinding> findings = new ArrayList<>();
     MissingOperator operator = new MissingOperator(inspection.wiring());
@@ -57,7 +45,7 @@ public final class NotLoadedCheck implements Check {
       } else if (inspection.live().isEmpty()) {
         operator.check(unit).ifPresent(findings::add);
         unit.resource()
-            .flatMap(resource -> NotDeployedCheck.omission(resource, INFO, inspection))
+            .flatMap(resource -> NotDeployedCheck.omission(resource, info, inspection))
             .ifPresent(
                 finding -> findings.add(finding.breaking(unit.part()).because(IS_NOT_APPLIED)));
       }
@@ -72,11 +60,11 @@ public final class NotLoadedCheck implements Check {
         || finding.evidence().contains(MissingOperator.ASSUMPTION);
   }
 
-  private static AuditFinding leftOut(PlacedUnit placed, Wiring wiring) {
+  private AuditFinding leftOut(PlacedUnit placed, Wiring wiring) {
     RemoteRuler.Omission omission =
         wiring.omissionOf(placed.unit()).orElseGet(() -> usualOmission(placed.unit(), wiring));
     Level level = placed.isLoaded().isPossible() ? Level.NOTE : Level.ERROR;
-    return INFO.at(placed.unit().file().origin(), level, omission.message(), omission.fix())
+    return info.at(placed.unit().file().origin(), level, omission.message(), omission.fix())
         .breaking(placed.unit().part())
         .because(placed.isLoaded().evidence());
   }

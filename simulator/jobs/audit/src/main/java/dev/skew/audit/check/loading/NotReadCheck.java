@@ -27,19 +27,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Names the files and rules that were left out, without blaming them. */
-public final class NotReadCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "not-read",
-          List.of(),
-          "Something that Skew could not audit, such as an encrypted file, an unrendered chart or a rule in another query language.");
-
+record NotReadCheck(CheckInfo info) implements Check {
   private record RuleInFile(String file, String name) {}
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
@@ -60,7 +49,7 @@ public final class NotReadCheck implements Check {
         byChart.computeIfAbsent(chart.get(), key -> new ArrayList<>()).add(file);
       } else {
         findings.add(
-            INFO.note(
+            info.note(
                 file.origin(),
                 "this file was not audited: " + file.detail(),
                 adviceFor(file, text) + ", and audit the result"));
@@ -89,9 +78,9 @@ public final class NotReadCheck implements Check {
     return isEvident ? language.advice() : "render it as your deployment does";
   }
 
-  private static AuditFinding opaqueFiles(List<UnreadFile> files) {
+  private AuditFinding opaqueFiles(List<UnreadFile> files) {
     UnreadFile first = files.get(0);
-    return INFO.note(
+    return info.note(
         first.origin(),
         files.size() == 1
             ? "this file was not audited: " + first.detail()
@@ -99,8 +88,8 @@ public final class NotReadCheck implements Check {
         "pass a decrypted, readable copy of each file that concerns monitoring");
   }
 
-  private static AuditFinding unrenderedChart(List<UnreadFile> templates) {
-    return INFO.note(
+  private AuditFinding unrenderedChart(List<UnreadFile> templates) {
+    return info.note(
         templates.get(0).origin(),
         "the templates of this Helm chart were not audited: " + namesOf(templates),
         "add --render, or audit the output of helm template");
@@ -122,7 +111,7 @@ public final class NotReadCheck implements Check {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private static List<AuditFinding> unreadRules(RuleUnit unit, Set<RuleInFile> broken) {
+  private List<AuditFinding> unreadRules(RuleUnit unit, Set<RuleInFile> broken) {
     List<AuditFinding> findings = new ArrayList<>();
     Origin file = unit.file().origin();
     for (SkippedRule rule : unit.rules().skipped()) {
@@ -130,7 +119,7 @@ public final class NotReadCheck implements Check {
         continue;
       }
       findings.add(
-          INFO.note(
+          info.note(
                   file,
                   "some rules were not audited: " + rule.reason(),
                   "fill in any placeholders, or check them with the tools of their own ruler")
@@ -139,7 +128,7 @@ public final class NotReadCheck implements Check {
     List<Fact> problems = InvalidFileCheck.firstProblems(unit);
     if (!problems.isEmpty()) {
       findings.add(
-          INFO.note(
+          info.note(
                   problems.get(0).origin(),
                   "some rules are not valid for Prometheus as they stand, and may be missing from the audit",
                   "fill in any placeholders and audit the result, or correct the rules")

@@ -5,7 +5,6 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Objection;
 import java.util.ArrayList;
@@ -13,18 +12,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reports the keys that a program or Skew does not know. */
-public final class UnknownKeyCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "unknown-key",
-          List.of(Stage.LOAD, Stage.SCRAPE, Stage.DELIVER),
-          "A misspelled or misplaced key, such as one in `prometheus.yml`, or a key or flag that the version in use lacks. A key that may be valid, although Skew does not know it, gets a note.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record UnknownKeyCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     List<AuditFinding> findings = new ArrayList<>();
@@ -33,7 +21,7 @@ public final class UnknownKeyCheck implements Check {
       levelOf(each)
           .map(
               level ->
-                  INFO.at(each.place(), level, each.message(), each.fix())
+                  info.at(each.place(), level, each.message(), each.fix())
                       .breaking(each.parts())
                       .unless(each.unless()))
           .ifPresent(findings::add);

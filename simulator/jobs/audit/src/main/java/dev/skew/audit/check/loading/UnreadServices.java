@@ -35,7 +35,7 @@ record UnreadServices(Wiring wiring) {
         dependent.add(server.part());
       }
     }
-    return InvalidFileCheck.INFO
+    return LoadingChecks.INVALID_FILE
         .note(
             place,
             service.name() + " extends a service that is missing or could not be read",

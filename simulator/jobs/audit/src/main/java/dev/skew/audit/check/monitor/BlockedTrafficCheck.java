@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
@@ -21,21 +20,10 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Reports the NetworkPolicies that keep Prometheus from a target or from Alertmanager. */
-public final class BlockedTrafficCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "blocked-traffic",
-          List.of(Stage.SCRAPE, Stage.DELIVER),
-          "A NetworkPolicy that keeps Prometheus from a workload that it discovers, or from the Alertmanager of the operator.");
-
+record BlockedTrafficCheck(CheckInfo info) implements Check {
   private static final String ALERTMANAGER_PORT = "9093";
   private static final Fact IS_ENFORCED =
       Origin.ASSUMED.says("your cluster enforces these NetworkPolicies, and has no others");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
@@ -57,7 +45,7 @@ public final class BlockedTrafficCheck implements Check {
                           .flatMap(Container::workload)
                           .map(each -> podOf(each, wiring)));
       if (pod.isPresent()) {
-        Client client = new Client(pod.get(), policies.get(), wiring);
+        Client client = new Client(info, pod.get(), policies.get(), wiring);
         server.jobs().stream()
             .filter(job -> job.isActive().isPossible())
             .flatMap(job -> job.sightings().stream())
@@ -69,7 +57,8 @@ public final class BlockedTrafficCheck implements Check {
   }
 
   /** The pod of one Prometheus. */
-  private record Client(NetworkPolicies.Pod pod, NetworkPolicies policies, Wiring wiring) {
+  private record Client(
+      CheckInfo info, NetworkPolicies.Pod pod, NetworkPolicies policies, Wiring wiring) {
     Optional<AuditFinding> checkScrape(Sighting sighting) {
       List<Manifest> workloads = wiring.cluster().workloadsOf(sighting.object());
       if (sighting.target().isEmpty()
@@ -106,7 +95,7 @@ public final class BlockedTrafficCheck implements Check {
       }
       Manifest policy = blocking.get(0);
       return Optional.of(
-          INFO.warning(
+          info.warning(
                   policy.file().origin(),
                   "the %s keeps Prometheus from %s".formatted(policy, title),
                   "add a rule that allows the connection"

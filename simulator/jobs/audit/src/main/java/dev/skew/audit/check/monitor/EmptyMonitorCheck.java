@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.evidence.Part;
 import dev.skew.monitoring.operator.Monitor;
 import java.util.HashSet;
@@ -12,18 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Reports the jobs of monitors that miss the Service or the pods that they are meant for. */
-public final class EmptyMonitorCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "empty-monitor",
-          List.of(Stage.SCRAPE),
-          "A monitor that finds no target, for example because its labels, namespace or port do not match the Service or the pods.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record EmptyMonitorCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
 
@@ -40,9 +28,9 @@ public final class EmptyMonitorCheck implements Check {
         .toList();
   }
 
-  private static AuditFinding report(Monitor.Miss miss, boolean worksOnOtherServer) {
+  private AuditFinding report(Monitor.Miss miss, boolean worksOnOtherServer) {
     AuditFinding finding =
-        INFO.error(miss.place(), miss.message(), miss.fix())
+        info.error(miss.place(), miss.message(), miss.fix())
             .breaking(miss.job())
             .because(miss.evidence())
             .unless(miss.unless());

@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.operator.Operator;
@@ -16,18 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports the resources of an operator that reach no server. */
-public final class NotSelectedCheck implements Check {
-  public static final CheckInfo INFO =
-      CheckInfo.of(
-          "not-selected",
-          List.of(Stage.LOAD, Stage.SCRAPE, Stage.DELIVER),
-          "A monitor or an AlertmanagerConfig that no server selects. Also a PrometheusRule or monitor that probably misses its selector, such as the only one with a different `release` label.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record NotSelectedCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     Wiring wiring = inspection.wiring();
@@ -49,13 +37,13 @@ public final class NotSelectedCheck implements Check {
         Stream.concat(Selectable.rulesOf(inspection).stream(), monitors.stream())
             .filter(each -> !each.resource().isGenerated())
             .toList();
-    findings.addAll(new OddResources(wiring, INFO).among(all));
+    findings.addAll(new OddResources(wiring, info).among(all));
     return findings;
   }
 
-  private static AuditFinding report(Unselected unselected) {
+  private AuditFinding report(Unselected unselected) {
     Manifest resource = unselected.resource();
-    return INFO.error(
+    return info.error(
             resource.file().origin(),
             "no server selects "
                 + (resource.isGenerated() ? "a monitor of this Helm release" : "the " + resource),

@@ -6,7 +6,7 @@ import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.Presence;
 import java.util.List;
 
-/** Lists the checks of this package. */
+/** Lists and describes the checks of this package. */
 public final class SeriesChecks {
   public static final List<Check> ALL =
       List.of(

@@ -2,7 +2,6 @@ package dev.skew.audit.check.server;
 
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.live.ServerQueries;
 import dev.skew.audit.trace.Trace;
 import dev.skew.monitoring.evidence.Answer;
@@ -20,13 +19,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /** Compares thresholds with the highest value that the series of the server allow. */
-final class AboveMaximumCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "above-maximum",
-          List.of(Stage.MATCH),
-          "A threshold that the value cannot cross. For example, a quantile cannot exceed the highest finite bucket on the server, and a ratio between 0 and 1 cannot exceed 90.");
-
+record AboveMaximumCheck(CheckInfo info) implements ServerCheck {
   /** Some ratios, such as that of fragmentation, can exceed 1 several times. */
   private static final double LOWEST_PERCENTAGE = 20;
 
@@ -50,11 +43,6 @@ final class AboveMaximumCheck implements ServerCheck {
   }
 
   @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
-  @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
 
     List<AuditFinding> findings = new ArrayList<>();
@@ -69,7 +57,7 @@ final class AboveMaximumCheck implements ServerCheck {
     return findings;
   }
 
-  private static Optional<AuditFinding> examineComparison(
+  private Optional<AuditFinding> examineComparison(
       Comparison comparison, Trace trace, LiveAlerts alerts) {
     if (!(comparison.threshold().withoutParens() instanceof Expr.NumberLiteral number)) {
       return Optional.empty();
@@ -91,7 +79,7 @@ final class AboveMaximumCheck implements ServerCheck {
                     : each.value < threshold)
         .map(
             each ->
-                INFO.error(
+                info.error(
                         trace.alert().origin(),
                         "cannot fire: the value is never "
                             + comparison.operator().symbol()

@@ -2,7 +2,6 @@ package dev.skew.audit.check.server;
 
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.live.LiveServer;
 import dev.skew.audit.live.ServerQueries;
 import dev.skew.audit.trace.Trace;
@@ -20,18 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Evaluates the operations between two vectors, without the thresholds of their operands. */
-final class EmptyJoinCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "empty-join",
-          List.of(Stage.MATCH),
-          "A join, such as a division of two metrics, whose operands both have series on the server, none of which match.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record EmptyJoinCheck(CheckInfo info) implements ServerCheck {
   @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
 
@@ -54,8 +42,7 @@ final class EmptyJoinCheck implements ServerCheck {
         && ExprTrees.walk(binary).noneMatch(LiveAlerts::toleratesEmptyOperand);
   }
 
-  private static Optional<AuditFinding> examineJoin(
-      Expr.Binary join, Trace trace, LiveServer server) {
+  private Optional<AuditFinding> examineJoin(Expr.Binary join, Trace trace, LiveServer server) {
     ServerQueries queries = server.queries();
     Expr left = new Expr.Parens(Comparison.unfiltered(join.left()), join.span());
     Expr right = new Expr.Parens(Comparison.unfiltered(join.right()), join.span());
@@ -88,7 +75,7 @@ final class EmptyJoinCheck implements ServerCheck {
     Origin place = trace.alert().origin();
     if (!oneSided.isEmpty()) {
       return Optional.of(
-          INFO.error(place, "cannot fire: " + message, fix)
+          info.error(place, "cannot fire: " + message, fix)
               .because(oneSided)
               .breaking(trace.part()));
     }
@@ -97,7 +84,7 @@ final class EmptyJoinCheck implements ServerCheck {
       return Optional.empty();
     }
     return Optional.of(
-        INFO.warning(place, "may never fire: " + message, fix)
+        info.warning(place, "may never fire: " + message, fix)
             .because(server.origin().says("no pair has the same " + String.join(", ", ofLeft)))
             .breaking(trace.part()));
   }

@@ -3,7 +3,6 @@ package dev.skew.audit.check.server;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.live.AlertSends;
 import dev.skew.audit.live.NotificationMetrics;
 import dev.skew.audit.trace.Trace;
@@ -21,18 +20,7 @@ import java.util.stream.Stream;
  * Reports the sends to Alertmanager and the integrations that fail, and the alerts that may depend
  * on them.
  */
-final class FailingNotificationsCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "failing-notifications",
-          List.of(Stage.DELIVER),
-          "Notifications of an integration, or sends from Prometheus to an Alertmanager, of which more than 1% failed in the last hour. Skew sees this only if the server scrapes the metrics of the sender.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record FailingNotificationsCheck(CheckInfo info) implements ServerCheck {
   @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
 
@@ -42,11 +30,11 @@ final class FailingNotificationsCheck implements ServerCheck {
         .toList();
   }
 
-  private static AuditFinding unsent(AlertSends.Failure failure, LiveAlerts alerts) {
+  private AuditFinding unsent(AlertSends.Failure failure, LiveAlerts alerts) {
     AlertSends sends = alerts.server().sends();
     Origin origin = alerts.server().origin();
     AuditFinding finding =
-        INFO.at(
+        info.at(
                 origin,
                 sends.losesAllAlerts() ? Level.ERROR : Level.WARNING,
                 "Prometheus fails to send %s alerts to %s"
@@ -62,7 +50,7 @@ final class FailingNotificationsCheck implements ServerCheck {
         : finding.asNote().because(origin.says("has another Alertmanager that gets the alerts"));
   }
 
-  private static AuditFinding finding(NotificationMetrics.Failure failure, LiveAlerts alerts) {
+  private AuditFinding finding(NotificationMetrics.Failure failure, LiveAlerts alerts) {
     List<Trace> exposed =
         alerts.traces().stream()
             .filter(
@@ -96,7 +84,7 @@ final class FailingNotificationsCheck implements ServerCheck {
                 failure.isTotal() ? "all" : "some",
                 failure.integration(),
                 suspects.size() == 1 ? " to " + Quotes.quote(suspects.get(0)) : "");
-    return INFO.at(
+    return info.at(
             origin,
             lost.isEmpty() ? Level.WARNING : Level.ERROR,
             message,

@@ -3,7 +3,6 @@ package dev.skew.audit.check.server;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.live.RuleKey;
 import dev.skew.audit.trace.Trace;
 import dev.skew.observe.alert.Rule;
@@ -12,18 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Reports the rules whose last evaluation failed, unless the files have another version. */
-final class FailingRuleCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "failing-rule",
-          List.of(Stage.MATCH),
-          "A rule whose last evaluation on the server failed.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record FailingRuleCheck(CheckInfo info) implements ServerCheck {
   @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
 
@@ -37,7 +25,7 @@ final class FailingRuleCheck implements ServerCheck {
         if (error != null) {
           boolean isNeeded = alerts.neededBy(trace).contains(rule.expression());
           AuditFinding finding =
-              INFO.at(
+              info.at(
                       trace.alert().origin(),
                       isNeeded ? Level.ERROR : Level.WARNING,
                       "the evaluation of " + rule.name() + " fails",

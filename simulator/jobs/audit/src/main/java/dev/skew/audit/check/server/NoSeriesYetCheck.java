@@ -10,18 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Remarks on the series that an alert needs, and that the server may well get later. */
-final class NoSeriesYetCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "no-series-yet",
-          List.of(),
-          "Series that the server lacks but that may still appear, such as those of a declared counter, of `code=\"503\"`, or of a job that is not deployed yet.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record NoSeriesYetCheck(CheckInfo info) implements ServerCheck {
   @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
 
@@ -37,7 +26,7 @@ final class NoSeriesYetCheck implements ServerCheck {
               .awaited(selector)
               .map(
                   absence ->
-                      INFO.note(
+                      info.note(
                               trace.alert().origin(),
                               absence.reason(),
                               absence.gap().fixFor(isAbsence))

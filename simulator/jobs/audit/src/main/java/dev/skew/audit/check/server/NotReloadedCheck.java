@@ -13,18 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Remarks on the differences between the files and what runs, which any pull request has. */
-final class NotReloadedCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "not-reloaded",
-          List.of(),
-          "A rule or a route that is in the files, but not yet on the running server.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record NotReloadedCheck(CheckInfo info) implements ServerCheck {
   @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
 
@@ -34,7 +23,7 @@ final class NotReloadedCheck implements ServerCheck {
     for (Trace trace : alerts.traces()) {
       if (trace.isLoaded().doubt().equals(Optional.of(Doubt.NOT_RELOADED))) {
         findings.add(
-            INFO.note(
+            info.note(
                     trace.alert().origin(),
                     Doubt.NOT_RELOADED.reason(),
                     "deploy it; if you already have, check that Prometheus loads the file and was reloaded")
@@ -46,14 +35,14 @@ final class NotReloadedCheck implements ServerCheck {
     return findings;
   }
 
-  private static List<AuditFinding> otherReceivers(Trace trace, Router running) {
+  private List<AuditFinding> otherReceivers(Trace trace, Router running) {
     List<AuditFinding> findings = new ArrayList<>();
     for (Delivery.Variant variant : trace.delivery().variants()) {
       String stated = receivers(trace.delivery().router().orElseThrow(), variant);
       String actual = receivers(running, variant);
       if (!stated.equals(actual)) {
         findings.add(
-            INFO.note(
+            info.note(
                     running.file().origin(),
                     "the running routing leads to "
                         + actual

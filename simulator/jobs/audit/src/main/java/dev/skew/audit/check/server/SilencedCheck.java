@@ -3,7 +3,6 @@ package dev.skew.audit.check.server;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.live.ActiveSilence;
 import dev.skew.audit.live.LiveServer;
 import dev.skew.audit.live.RunningAlertmanager;
@@ -17,18 +16,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Reports the silences of the running Alertmanager. */
-final class SilencedCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "active-silence",
-          List.of(Stage.DELIVER),
-          "A silence in Alertmanager. With `--alertmanager`, one that mutes a whole alert for more than seven days is an error.");
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
-
+record SilencedCheck(CheckInfo info) implements ServerCheck {
   @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
 
@@ -46,14 +34,14 @@ final class SilencedCheck implements ServerCheck {
       return List.of();
     }
     return List.of(
-        INFO.note(
+        info.note(
                 server.origin(),
                 "Alertmanager has an active silence, and its metrics do not tell which alerts it mutes",
                 "add --alertmanager URL, or run amtool silence query")
             .because(server.origin().says("alertmanager_silences{state=\"active\"} is above 0")));
   }
 
-  private static Optional<AuditFinding> finding(ActiveSilence silence, Trace trace, Origin origin) {
+  private Optional<AuditFinding> finding(ActiveSilence silence, Trace trace, Origin origin) {
     List<Answer> muted =
         trace.delivery().variants().stream()
             .map(each -> each.labels().satisfy(silence.matchers()))
@@ -69,7 +57,7 @@ final class SilencedCheck implements ServerCheck {
                 isWhole ? "the alert" : "some series of the alert",
                 silence.end().truncatedTo(ChronoUnit.SECONDS));
     AuditFinding finding =
-        INFO.at(
+        info.at(
                 trace.alert().origin(),
                 isDefect ? Level.ERROR : Level.NOTE,
                 message,

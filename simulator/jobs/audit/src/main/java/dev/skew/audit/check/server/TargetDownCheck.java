@@ -3,7 +3,6 @@ package dev.skew.audit.check.server;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Stage;
 import dev.skew.audit.live.RunningPrometheus;
 import dev.skew.audit.trace.Trace;
 import dev.skew.monitoring.evidence.Origin;
@@ -17,18 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Reports the targets whose last scrape failed. */
-final class TargetDownCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "target-down",
-          List.of(Stage.SCRAPE),
-          "A target whose last scrape failed. It is only a note while another target of the same job works.");
+record TargetDownCheck(CheckInfo info) implements ServerCheck {
   private static final int MAX_ERRORS = 3;
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
@@ -46,7 +35,7 @@ final class TargetDownCheck implements ServerCheck {
               targets.stream().flatMap(each -> each.error().stream()).sorted().toList();
           if (!errors.isEmpty()) {
             findings.add(
-                INFO.warning(
+                info.warning(
                         origin,
                         "the job " + job + " has a target that is down",
                         "repair the target or its address, or remove it")

@@ -8,18 +8,8 @@ import dev.skew.monitoring.evidence.Origin;
 import java.util.List;
 
 /** Tells that the evidence of the server is incomplete. */
-final class UnansweredQueryCheck implements ServerCheck {
-  private static final CheckInfo INFO =
-      CheckInfo.of(
-          "unanswered-query",
-          List.of(),
-          "A query that the server did not answer completely, or that Skew did not send because it had reached its limits.");
+record UnansweredQueryCheck(CheckInfo info) implements ServerCheck {
   private static final int MAX_PROBLEMS = 6;
-
-  @Override
-  public CheckInfo info() {
-    return INFO;
-  }
 
   @Override
   public List<AuditFinding> examine(LiveAlerts alerts) {
@@ -36,7 +26,7 @@ final class UnansweredQueryCheck implements ServerCheck {
             .map(origin::says)
             .toList();
     return List.of(
-        INFO.note(
+        info.note(
                 origin,
                 "some queries have no answer, so some alerts were not checked against the server's series",
                 Doubt.UNANSWERED_QUERY.remedy())
