@@ -3,6 +3,7 @@ package dev.skew.audit.check;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
 import dev.skew.audit.finding.Stage;
+import dev.skew.monitoring.evidence.Objection;
 import dev.skew.monitoring.evidence.Origin;
 import java.util.List;
 
@@ -39,5 +40,18 @@ public record CheckInfo(String name, List<Stage> stages, String help, String pag
 
   public AuditFinding note(Origin place, String message, String fix) {
     return at(place, Level.NOTE, message, fix);
+  }
+
+  /** The finding for an objection, at the level of its kind. */
+  public AuditFinding report(Objection objection) {
+    Level level =
+        switch (objection.kind()) {
+          case REFUSED, REFUSED_KEY -> Level.ERROR;
+          case IGNORED_KEY -> Level.WARNING;
+          case UNINTERPRETED_KEY -> Level.NOTE;
+        };
+    return at(objection.place(), level, objection.message(), objection.fix())
+        .breaking(objection.parts())
+        .unless(objection.unless());
   }
 }

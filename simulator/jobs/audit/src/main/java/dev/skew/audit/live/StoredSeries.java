@@ -6,7 +6,7 @@ import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Vocabulary;
-import dev.skew.observe.lint.ExprTrees;
+import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;
@@ -41,8 +41,7 @@ final class StoredSeries {
     this.declaredTypes = queries.declaredTypes();
     this.usedMetrics =
         state.units().stream()
-            .flatMap(each -> each.allRules().stream())
-            .flatMap(each -> ExprTrees.walk(each.expression(), VectorSelector.class))
+            .flatMap(RuleUnit::selectors)
             .map(VectorSelector::metric)
             .collect(Collectors.toSet());
   }

@@ -10,8 +10,6 @@ import dev.skew.monitoring.evidence.Vocabulary;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.ExprTrees;
-import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
@@ -37,8 +35,7 @@ final class MissingRecords {
     this.spellings = new Vocabulary(loaded.keySet());
     this.unusedRecords = new TreeSet<>(loaded.keySet());
     loadedUnits.stream()
-        .flatMap(each -> each.allRules().stream())
-        .flatMap(rule -> ExprTrees.walk(rule.expression(), VectorSelector.class))
+        .flatMap(RuleUnit::selectors)
         .forEach(each -> unusedRecords.remove(each.metric()));
   }
 

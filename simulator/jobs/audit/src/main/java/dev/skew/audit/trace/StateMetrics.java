@@ -3,7 +3,6 @@ package dev.skew.audit.trace;
 import dev.skew.audit.finding.Level;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.chart.ExporterCharts;
-import dev.skew.monitoring.chart.Values;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.repository.ConfigFile;
@@ -88,9 +87,7 @@ record StateMetrics(PrometheusServer server, Wiring wiring) {
   }
 
   private static ConfigFile valuesOf(Release release) {
-    return release.chart().equals(PROGRAM)
-        ? release.values()
-        : Values.section(release.values(), PROGRAM);
+    return release.chart().equals(PROGRAM) ? release.values() : release.values().section(PROGRAM);
   }
 
   private List<StateMetricsFlags> ofPods(Manifest object) {

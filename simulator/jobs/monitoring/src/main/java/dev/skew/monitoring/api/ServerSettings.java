@@ -1,6 +1,6 @@
 package dev.skew.monitoring.api;
 
-import dev.skew.observe.promql.Durations;
+import dev.skew.monitoring.scrape.ScrapeConfig;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.Labels;
 import java.util.Map;
@@ -31,9 +31,11 @@ public record ServerSettings(
     }
     return new ServerSettings(
         client.status("buildinfo").flatMap(ServerSettings::modeOf),
-        duration(String.valueOf(global.get("evaluation_interval"))),
-        duration(String.valueOf(global.get("scrape_interval"))),
-        client.status("flags").flatMap(flags -> duration(flags.field("query.lookback-delta"))),
+        ScrapeConfig.interval(String.valueOf(global.get("evaluation_interval"))),
+        ScrapeConfig.interval(String.valueOf(global.get("scrape_interval"))),
+        client
+            .status("flags")
+            .flatMap(flags -> ScrapeConfig.interval(flags.field("query.lookback-delta"))),
         Labels.of(labels));
   }
 
@@ -59,14 +61,6 @@ public record ServerSettings(
           : Map.of();
     } catch (YamlEngineException e) {
       return Map.of();
-    }
-  }
-
-  private static Optional<Long> duration(String text) {
-    try {
-      return Optional.of(Durations.parse(text)).filter(millis -> millis > 0);
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
     }
   }
 }

@@ -76,9 +76,7 @@ public final class ExporterCharts {
   /** Adds the Service that every cluster has, and returns its labels. */
   public static Mapping addApiServer(Rendering out) {
     Mapping labels = out.map("component", "apiserver", "provider", "kubernetes");
-    out.add(
-        out.object("Service", "kubernetes", Optional.of("default"), labels)
-            .with("spec", out.map().with("ports", List.of(out.port("https", "443")))));
+    out.addService("kubernetes", Optional.of("default"), labels, out.port("https", "443"));
     return labels;
   }
 

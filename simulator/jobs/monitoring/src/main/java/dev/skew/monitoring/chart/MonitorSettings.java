@@ -15,7 +15,7 @@ record MonitorSettings(ConfigFile values) {
       List.of("jobLabel", "targetLabels", "podTargetLabels", "attachMetadata", "sampleLimit");
 
   static MonitorSettings at(ConfigFile values, String... keys) {
-    return new MonitorSettings(Values.section(values, keys));
+    return new MonitorSettings(values.section(keys));
   }
 
   Mapping endpoint() {

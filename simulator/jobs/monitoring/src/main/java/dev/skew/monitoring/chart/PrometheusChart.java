@@ -30,8 +30,7 @@ final class PrometheusChart {
     this.out = out;
     this.release = out.release();
     this.values = release.valuesOver(Values.defaults("prometheus-defaults.yaml", release));
-    this.alertmanager =
-        new ConventionalChart(out, "alertmanager", Values.section(values, "alertmanager"));
+    this.alertmanager = new ConventionalChart(out, "alertmanager", values.section("alertmanager"));
   }
 
   void render() {
@@ -41,15 +40,15 @@ final class PrometheusChart {
       addAlertmanager();
     }
     if (isEnabled(ExporterCharts.STATE_METRICS)) {
-      ExporterCharts.addStateMetrics(out, Values.section(values, ExporterCharts.STATE_METRICS));
+      ExporterCharts.addStateMetrics(out, values.section(ExporterCharts.STATE_METRICS));
     }
     if (isEnabled(ExporterCharts.NODE_EXPORTER)) {
-      ExporterCharts.addNodeExporter(out, Values.section(values, ExporterCharts.NODE_EXPORTER));
+      ExporterCharts.addNodeExporter(out, values.section(ExporterCharts.NODE_EXPORTER));
     }
     if (isEnabled("prometheus-pushgateway")) {
       ConventionalChart gateway =
           new ConventionalChart(
-              out, "prometheus-pushgateway", Values.section(values, "prometheus-pushgateway"));
+              out, "prometheus-pushgateway", values.section("prometheus-pushgateway"));
       gateway.addService(
           List.of(gateway.port("http", "9091")), out.map("prometheus.io/probe", "pushgateway"));
     }

@@ -66,6 +66,14 @@ public final class Rendering {
         .with("metadata", namespace.map(each -> metadata.with("namespace", each)).orElse(metadata));
   }
 
+  /** Adds a Service that has only ports. */
+  public void addService(
+      String name, Optional<String> namespace, Mapping labels, Mapping... ports) {
+    add(
+        object("Service", name, namespace, labels)
+            .with("spec", map().with("ports", List.of(ports))));
+  }
+
   public void add(Mapping object) {
     add(object, release.provenance());
   }

@@ -36,11 +36,11 @@ final class StackAlertmanager {
   StackAlertmanager(Stack stack) {
     this.stack = stack;
     this.out = stack.out();
-    this.values = Values.section(stack.values(), COMPONENT);
+    this.values = stack.values().section(COMPONENT);
   }
 
   void render() {
-    ConfigFile stated = Values.section(values, "alertmanagerSpec");
+    ConfigFile stated = values.section("alertmanagerSpec");
     Mapping spec =
         Values.pick(stated, COPIED_KEYS)
             .withCopy("replicas", stated.part("replicas"))

@@ -67,7 +67,7 @@ final class StackPrometheus {
   StackPrometheus(Stack stack) {
     this.stack = stack;
     this.out = stack.out();
-    this.values = Values.section(stack.values(), "prometheus", "prometheusSpec");
+    this.values = stack.values().section("prometheus", "prometheusSpec");
   }
 
   void render() {
@@ -130,7 +130,7 @@ final class StackPrometheus {
   }
 
   private Mapping withList(Mapping spec, String key) {
-    ConfigFile secret = Values.section(values, key + "Secret");
+    ConfigFile secret = values.section(key + "Secret");
     if (secret.has("name")
         && (secret.isTrue("enabled") || !key.equals("additionalScrapeConfigs"))) {
       return spec.with(key, Values.pick(secret, List.of("name", "key", "optional")));
@@ -151,7 +151,7 @@ final class StackPrometheus {
     if (Values.given(values, "alertingEndpoints").isPresent() || !stack.isEnabled("alertmanager")) {
       return values.items("alertingEndpoints").stream().map(ConfigTree::of).toList();
     }
-    ConfigFile own = Values.section(stack.values(), "alertmanager");
+    ConfigFile own = stack.values().section("alertmanager");
     Mapping endpoint =
         out.map("name", stack.nameOf("alertmanager"))
             .withCopy("port", own.part("alertmanagerSpec", "portName"))

@@ -48,13 +48,13 @@ final class StackTargets {
     ifEnabled(
         new Component("prometheusOperator", "operator", stack.namespace()), this::addOperator);
     if (stack.isEnabled("kubeStateMetrics")) {
-      ExporterCharts.addStateMetrics(out, Values.section(values, ExporterCharts.STATE_METRICS));
+      ExporterCharts.addStateMetrics(out, values.section(ExporterCharts.STATE_METRICS));
     }
     if (stack.isEnabled("nodeExporter")) {
-      ExporterCharts.addNodeExporter(out, Values.section(values, ExporterCharts.NODE_EXPORTER));
+      ExporterCharts.addNodeExporter(out, values.section(ExporterCharts.NODE_EXPORTER));
     }
     if (stack.isEnabled("grafana")) {
-      ExporterCharts.addGrafana(out, Values.section(values, "grafana"));
+      ExporterCharts.addGrafana(out, values.section("grafana"));
     }
   }
 
@@ -80,16 +80,12 @@ final class StackTargets {
     MonitorSettings settings = settingsOf(component);
     ConfigFile stated = settings.values();
     Mapping labels = out.map("app.kubernetes.io/name", "kubelet", "k8s-app", "kubelet");
-    out.add(
-        out.object("Service", stack.nameOf("kubelet"), component.namespace, labels)
-            .with(
-                "spec",
-                out.map()
-                    .with(
-                        "ports",
-                        List.of(
-                            out.port("https-metrics", "10250"),
-                            out.port("http-metrics", "10255")))));
+    out.addService(
+        stack.nameOf("kubelet"),
+        component.namespace,
+        labels,
+        out.port("https-metrics", "10250"),
+        out.port("http-metrics", "10255"));
     String scheme = stated.isFalse("https") ? "http" : "https";
     Mapping main = settings.endpoint(scheme + "-metrics").with("scheme", scheme);
     List<Mapping> endpoints =
@@ -126,7 +122,7 @@ final class StackTargets {
   }
 
   private void addServer(Component component) {
-    ConfigFile spec = Values.section(values, component.section, component.section + "Spec");
+    ConfigFile spec = values.section(component.section, component.section + "Spec");
     String port = spec.text("portName");
     List<ConfigTree> ports =
         new ArrayList<>(

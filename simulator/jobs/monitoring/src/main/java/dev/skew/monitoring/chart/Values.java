@@ -31,11 +31,6 @@ public final class Values {
         new ConfigFile(resource, root, problems, line -> release.origin(), Set.of(), false));
   }
 
-  /** An empty map if it is absent. */
-  public static ConfigFile section(ConfigFile values, String... keys) {
-    return values.part(keys).orElseGet(() -> ConfigTree.emptyMap(values.origin()).toFile(values));
-  }
-
   public static Mapping map(ConfigFile values, String... keys) {
     return values
         .part(keys)

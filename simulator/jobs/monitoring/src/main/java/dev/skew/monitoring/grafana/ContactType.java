@@ -1,6 +1,7 @@
 package dev.skew.monitoring.grafana;
 
 import dev.skew.monitoring.repository.ConfigFile;
+import dev.skew.observe.pager.IntegrationType;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -9,25 +10,19 @@ import java.util.stream.Stream;
  * The types of contact points that have a counterpart in Alertmanager. Others count as webhooks.
  */
 enum ContactType {
-  DISCORD("discord_configs"),
-  EMAIL("email_configs"),
-  JIRA("jira_configs"),
-  OPSGENIE("opsgenie_configs"),
-  PAGERDUTY("pagerduty_configs"),
-  PUSHOVER("pushover_configs"),
-  SLACK("slack_configs"),
-  SNS("sns_configs"),
-  TEAMS("msteams_configs"),
-  TELEGRAM("telegram_configs"),
-  VICTOROPS("victorops_configs"),
-  WEBEX("webex_configs"),
-  WEBHOOK("webhook_configs");
-
-  private final String list;
-
-  ContactType(String list) {
-    this.list = list;
-  }
+  DISCORD,
+  EMAIL,
+  JIRA,
+  OPSGENIE,
+  PAGERDUTY,
+  PUSHOVER,
+  SLACK,
+  SNS,
+  TEAMS,
+  TELEGRAM,
+  VICTOROPS,
+  WEBEX,
+  WEBHOOK;
 
   static Optional<ContactType> of(ConfigFile integration) {
     return Stream.of(values())
@@ -37,7 +32,7 @@ enum ContactType {
 
   /** Its key in a receiver of Alertmanager. */
   String list() {
-    return list;
+    return (this == TEAMS ? IntegrationType.MSTEAMS : IntegrationType.valueOf(name())).key();
   }
 
   /** Some settings without which Grafana refuses it. */

@@ -40,15 +40,11 @@ final class MonitorAssignment {
     this.jobs = jobs;
     this.objections = objections;
     this.resources =
-        deployment
-            .repository()
-            .ofKind("ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig")
-            .stream()
+        deployment.objects("ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig").stream()
             .filter(
                 each ->
                     !each.file().has("apiVersion")
                         || each.file().text("apiVersion").startsWith("monitoring.coreos.com/"))
-            .filter(each -> !deployment.overlays().isPatch(each))
             .toList();
     this.otherScraper = Operator.otherScraper(deployment.repository());
   }

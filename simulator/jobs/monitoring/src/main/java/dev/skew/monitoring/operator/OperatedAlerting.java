@@ -57,8 +57,8 @@ record OperatedAlerting(OperatorSelection server) {
     ConfigFile spec = server.spec();
     PartialLabels labels =
         spec.labels("externalLabels")
-            .without(List.of(labelName("replicaExternalLabelName", "prometheus_replica")));
-    String own = labelName("prometheusExternalLabelName", "prometheus");
+            .without(List.of(spec.textOr("replicaExternalLabelName", "prometheus_replica")));
+    String own = spec.textOr("prometheusExternalLabelName", "prometheus");
     if (!own.isEmpty()) {
       labels =
           labels.with(
@@ -68,10 +68,6 @@ record OperatedAlerting(OperatorSelection server) {
         server.deployment().overlays().mayPatch(server.manifest(), "externalLabels")
             || !spec.text("externalLabels").isEmpty();
     return mayHaveMore ? labels.opened() : labels;
-  }
-
-  private String labelName(String key, String byDefault) {
-    return server.spec().has(key) ? server.spec().text(key) : byDefault;
   }
 
   /** Each Alertmanager can have further steps. With several, their result is not followed. */

@@ -33,18 +33,12 @@ public record OperatorSelection(
   /** The servers of a kind, which is {@code Prometheus} or {@code Alertmanager}. */
   static List<OperatorSelection> ofKind(String kind, Deployment deployment) {
     Overlays overlays = deployment.overlays();
-    return deployment.repository().ofKind(kind).stream()
-        .filter(server -> !overlays.isPatch(server))
-        .flatMap(
+    return deployment.objects(kind).stream()
+        .filter(server -> server.file().has("spec"))
+        .map(
             server ->
-                server
-                    .file()
-                    .part("spec")
-                    .map(
-                        spec ->
-                            new OperatorSelection(
-                                server, spec, overlays.namespaceOf(server), deployment))
-                    .stream())
+                new OperatorSelection(
+                    server, server.spec(), overlays.namespaceOf(server), deployment))
         .toList();
   }
 

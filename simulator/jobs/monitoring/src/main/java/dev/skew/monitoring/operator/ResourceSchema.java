@@ -47,17 +47,15 @@ final class ResourceSchema {
   private void checkSpec(ConfigFile spec, String kind) {
     Validation validation = SCHEMA.check(spec, kind, operator);
     objections.addAll(validation.objections());
-    validation.valuesOf("step").stream().filter(ResourceSchema::isLiteral).forEach(this::checkStep);
+    validation.valuesOf("step").stream()
+        .filter(each -> !each.hasPlaceholders())
+        .forEach(this::checkStep);
     validation.valuesOf("requirement").stream()
-        .filter(ResourceSchema::isLiteral)
+        .filter(each -> !each.hasPlaceholders())
         .forEach(this::checkRequirement);
     Stream.of(kind, "service_endpoint", "pod_endpoint")
         .flatMap(section -> validation.valuesOf(section).stream())
         .forEach(this::checkDurations);
-  }
-
-  private static boolean isLiteral(ConfigFile value) {
-    return value.descendants().noneMatch(each -> Placeholders.areIn(each.text()));
   }
 
   /** Unlike Prometheus, the operator accepts an empty duration. */
@@ -83,7 +81,7 @@ final class ResourceSchema {
 
   /** Follows {@code pkg/prometheus/validation}. */
   private void checkStep(ConfigFile step) {
-    String action = step.has("action") ? step.text("action").toLowerCase(Locale.ROOT) : "replace";
+    String action = step.textOr("action", "replace").toLowerCase(Locale.ROOT);
     switch (action) {
       case "replace" -> checkTarget(step, action);
       case "hashmod" -> {

@@ -3,8 +3,6 @@ package dev.skew.monitoring.operator;
 import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.Manifest;
 import dev.skew.monitoring.rules.RuleUnit;
-import dev.skew.observe.lint.ExprTrees;
-import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +22,7 @@ final class SelectedJobs {
   SelectedJobs(List<RuleUnit> units) {
     units.stream()
         .filter(unit -> unit.resource().isPresent())
-        .flatMap(unit -> unit.allRules().stream())
-        .flatMap(rule -> ExprTrees.walk(rule.expression(), Expr.VectorSelector.class))
+        .flatMap(RuleUnit::selectors)
         .flatMap(selector -> selector.matchers().stream())
         .filter(each -> each.name().equals("job") && each.kind() == LabelMatcher.Kind.EQUAL)
         .map(LabelMatcher::value)

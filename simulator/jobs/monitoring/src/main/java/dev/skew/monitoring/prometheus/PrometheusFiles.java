@@ -7,7 +7,6 @@ import dev.skew.monitoring.evidence.Objection;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Part;
 import dev.skew.monitoring.evidence.PartialLabels;
-import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.Deployment;
@@ -229,9 +228,7 @@ public record PrometheusFiles(
     if (!targets.isEmpty()) {
       isConfigured = Conclusion.yes(targets.get(0).origin().says("names an Alertmanager"));
     } else if (config.hasTemplatedKeys()
-        || config.part("alerting").stream()
-            .flatMap(ConfigFile::descendants)
-            .anyMatch(each -> Placeholders.areIn(each.text()))) {
+        || config.part("alerting").filter(ConfigFile::hasPlaceholders).isPresent()) {
       isConfigured = Conclusion.unknown(Doubt.TEMPLATED_VALUE);
     } else {
       isConfigured =

@@ -106,7 +106,7 @@ public final class StandIns {
     if (tree instanceof ConfigTree.Sequence list) {
       return new ConfigTree.Sequence(
           list.items().stream()
-              .filter(each -> !isNull(each) && !isTemplated(textOf(each)))
+              .filter(each -> !isNull(each) && !isTemplated(each.textAt()))
               .map(StandIns::fill)
               .toList(),
           list.origin());
@@ -118,7 +118,7 @@ public final class StandIns {
     map.entries()
         .forEach(
             (key, value) -> {
-              String text = textOf(value);
+              String text = value.textAt();
               if (List.of("spec", "groups", "rules").contains(key)) {
                 entries.put(key, fill(value));
               } else if ((DURATION_KEYS.contains(key) && isTemplated(text))
@@ -129,10 +129,6 @@ public final class StandIns {
               }
             });
     return new ConfigTree.Mapping(entries, map.origin());
-  }
-
-  private static String textOf(ConfigTree value) {
-    return value instanceof ConfigTree.Scalar scalar ? scalar.text() : "";
   }
 
   /** The checks of expressions conclude nothing from NaN. No duration has that property. */

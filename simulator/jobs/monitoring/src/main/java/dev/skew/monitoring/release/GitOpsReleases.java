@@ -60,7 +60,7 @@ final class GitOpsReleases {
     Release release = withoutValues(object, source);
     for (ConfigFile reference : file.items("spec", "valuesFrom")) {
       if (!reference.has("targetPath")) {
-        String key = reference.has("valuesKey") ? reference.text("valuesKey") : "values.yaml";
+        String key = reference.textOr("valuesKey", "values.yaml");
         release =
             Layers.add(
                 release,

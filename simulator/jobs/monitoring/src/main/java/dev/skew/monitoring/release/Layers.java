@@ -109,12 +109,7 @@ record Layers(Repository repository) {
   static Release setAll(Release release, List<ConfigFile> parameters) {
     Release result = release;
     for (ConfigFile each : parameters) {
-      result =
-          set(
-              result,
-              each.text("name"),
-              each.has("value") ? each.text("value") : UNKNOWN_VALUE,
-              each.origin());
+      result = set(result, each.text("name"), each.textOr("value", UNKNOWN_VALUE), each.origin());
     }
     return result;
   }

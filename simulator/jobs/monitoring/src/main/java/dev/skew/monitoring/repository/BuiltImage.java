@@ -36,9 +36,7 @@ final class BuiltImage {
   static Optional<BuiltImage> read(ConfigFile build, Repository repository) {
     String directory = FileNames.resolve(build.id(), build.text() + build.text("context"));
     String context = directory.isEmpty() ? "" : directory + "/";
-    String file =
-        FileNames.resolve(
-            context, build.has("dockerfile") ? build.text("dockerfile") : "Dockerfile");
+    String file = FileNames.resolve(context, build.textOr("dockerfile", "Dockerfile"));
     Dockerfile.Image image =
         Dockerfile.read(repository.linesOf(file), argumentsOf(build), build.text("target"));
     if (!SERVER.matcher(image.base()).matches()) {

@@ -94,6 +94,11 @@ public record ConfigFile(
     return Optional.ofNullable(root.at(keys)).filter(value -> !value.isEmpty()).map(this::part);
   }
 
+  /** Returns an empty map if the value is absent or null. */
+  public ConfigFile section(String... keys) {
+    return part(keys).orElseGet(() -> ConfigTree.emptyMap(origin()).toFile(this));
+  }
+
   public List<ConfigFile> items(String... keys) {
     return root.itemsAt(keys).stream().map(this::part).toList();
   }
@@ -122,6 +127,11 @@ public record ConfigFile(
 
   public String text(String... keys) {
     return root.textAt(keys);
+  }
+
+  /** The text at a key, or the fallback if the value is absent or null. */
+  public String textOr(String key, String fallback) {
+    return has(key) ? text(key) : fallback;
   }
 
   public List<String> texts(String... keys) {
@@ -164,5 +174,10 @@ public record ConfigFile(
   /** Whether any value inside it contains a text. */
   public boolean mentions(String text) {
     return descendants().anyMatch(each -> each.text().contains(text));
+  }
+
+  /** Whether any value inside it has a placeholder. */
+  public boolean hasPlaceholders() {
+    return descendants().anyMatch(each -> Placeholders.areIn(each.text()));
   }
 }

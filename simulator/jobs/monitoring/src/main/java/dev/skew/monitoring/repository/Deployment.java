@@ -67,4 +67,9 @@ public record Deployment(
         .map(Origin::source)
         .collect(Collectors.toSet());
   }
+
+  /** The objects of some kinds, without those that only patch another. */
+  public List<Manifest> objects(String... kinds) {
+    return repository.ofKind(kinds).stream().filter(each -> !overlays.isPatch(each)).toList();
+  }
 }

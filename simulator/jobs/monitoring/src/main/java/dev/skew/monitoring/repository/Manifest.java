@@ -37,6 +37,11 @@ public record Manifest(
     return file.text("metadata", "name");
   }
 
+  /** Its specification; an empty map if it has none. */
+  public ConfigFile spec() {
+    return file.section("spec");
+  }
+
   public boolean isService() {
     return kind().equals("Service");
   }

@@ -82,7 +82,7 @@ final class PodContainers {
   }
 
   private List<Mount> mounts(ConfigFile use, ConfigFile source) {
-    String name = source.has("secretName") ? source.text("secretName") : source.text("name");
+    String name = source.textOr("secretName", source.text("name"));
     String target = use.text("mountPath");
     List<Generator> generating = generatorsOf(name, source);
     if (generating.isEmpty() && !volumeNames.contains(name)) {

@@ -47,8 +47,7 @@ final class OperatedAlertmanagers {
     this.deployment = deployment;
     this.reader = reader;
     this.resources =
-        deployment.repository().ofKind("AlertmanagerConfig").stream()
-            .filter(each -> !deployment.overlays().isPatch(each))
+        deployment.objects("AlertmanagerConfig").stream()
             .sorted(Comparator.comparing(this::qualifiedName))
             .toList();
     for (Manifest resource : resources) {

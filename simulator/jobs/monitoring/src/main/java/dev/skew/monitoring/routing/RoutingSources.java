@@ -97,8 +97,7 @@ public record RoutingSources(
     boolean isTemplated =
         CONDITIONS.stream()
             .flatMap(key -> value.part(key).stream())
-            .flatMap(ConfigFile::descendants)
-            .anyMatch(each -> Placeholders.areIn(each.text()));
+            .anyMatch(ConfigFile::hasPlaceholders);
     return new Entry(value.origin(), isTemplated ? templated(value.origin()) : Conclusion.YES);
   }
 

@@ -4,7 +4,6 @@ import dev.skew.monitoring.evidence.Conclusion;
 import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
-import dev.skew.monitoring.evidence.PartialLabels;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.scrape.Address;
 import dev.skew.monitoring.scrape.Target;
@@ -40,9 +39,7 @@ public record DataSource(
   }
 
   DataSource reachedAt(Address address, Origin place) {
-    Target target =
-        new Target(
-            PartialLabels.NONE, Optional.of(address), Optional.empty(), Optional.empty(), place);
+    Target target = Target.at(Optional.of(address), place);
     return new DataSource(servers, isComplete, isQueried, isVictoria, Optional.of(target));
   }
 }

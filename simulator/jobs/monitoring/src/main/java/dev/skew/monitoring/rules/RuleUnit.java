@@ -10,11 +10,14 @@ import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.observe.lint.ExprTrees;
+import dev.skew.observe.promql.Expr;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Rules that a server loads together: a file, an entry of a ConfigMap, or a resource.
@@ -55,6 +58,11 @@ public record RuleUnit(
         .filter(Rule.Alerting.class::isInstance)
         .map(Rule.Alerting.class::cast)
         .toList();
+  }
+
+  public Stream<Expr.VectorSelector> selectors() {
+    return allRules().stream()
+        .flatMap(rule -> ExprTrees.walk(rule.expression(), Expr.VectorSelector.class));
   }
 
   /** The first line of a rule. */

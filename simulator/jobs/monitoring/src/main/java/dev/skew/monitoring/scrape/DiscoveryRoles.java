@@ -63,9 +63,7 @@ record DiscoveryRoles(ClusterObjects cluster, Overlays overlays) {
                 .with(Target.ADDRESS, Discoverable.POD_IP + ":" + port.text("containerPort"))
                 .with(META + "pod_container_port_name", port.text("name"))
                 .with(META + "pod_container_port_number", port.text("containerPort"))
-                .with(
-                    META + "pod_container_port_protocol",
-                    port.has("protocol") ? port.text("protocol") : "TCP"));
+                .with(META + "pod_container_port_protocol", port.textOr("protocol", "TCP")));
       }
     }
     return targets;

@@ -66,8 +66,8 @@ public record Relabeling(List<Step> steps) {
   }
 
   private static Optional<RelabelConfig> config(ConfigFile step) {
-    String regex = textOr(step, "regex", "(.*)");
-    String target = textOr(step, "target_label", step.text("targetLabel"));
+    String regex = step.textOr("regex", "(.*)");
+    String target = step.textOr("target_label", step.text("targetLabel"));
     if (step.hasTemplatedKeys()
         || step.texts("source_labels").stream().anyMatch(Placeholders::areIn)
         || Placeholders.areIn(regex)
@@ -77,20 +77,16 @@ public record Relabeling(List<Step> steps) {
     try {
       return Optional.of(
           new RelabelConfig(
-              Action.valueOf(textOr(step, "action", "replace").toUpperCase(Locale.ROOT)),
+              Action.valueOf(step.textOr("action", "replace").toUpperCase(Locale.ROOT)),
               step.texts(step.has("sourceLabels") ? "sourceLabels" : "source_labels"),
-              textOr(step, "separator", ";"),
+              step.textOr("separator", ";"),
               AnchoredRegex.compile(regex, /* dotAll= */ true),
-              Math.max(1, Integer.parseInt(textOr(step, "modulus", "1"))),
+              Math.max(1, Integer.parseInt(step.textOr("modulus", "1"))),
               target,
-              textOr(step, "replacement", "$1")));
+              step.textOr("replacement", "$1")));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
-  }
-
-  private static String textOr(ConfigFile step, String key, String absent) {
-    return step.has(key) ? step.text(key) : absent;
   }
 
   /** Whether a step can write a label that no step names. */

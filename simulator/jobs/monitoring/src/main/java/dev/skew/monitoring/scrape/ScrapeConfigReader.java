@@ -64,7 +64,7 @@ public final class ScrapeConfigReader {
         PartialLabels.NONE
             .with(JOB, job.text("job_name"))
             .with("__metrics_path__", pathOf(job))
-            .with("__scheme__", job.has("scheme") ? job.text("scheme") : "http");
+            .with("__scheme__", job.textOr("scheme", "http"));
     for (Map.Entry<String, ConfigFile> parameter : job.entries("params").entrySet()) {
       defaults =
           defaults.with(
@@ -75,7 +75,7 @@ public final class ScrapeConfigReader {
   }
 
   private static String pathOf(ConfigFile job) {
-    return job.has("metrics_path") ? job.text("metrics_path") : "/metrics";
+    return job.textOr("metrics_path", "/metrics");
   }
 
   /** The interval of a job or of {@code global}, where zero means the inherited one. */

@@ -64,6 +64,11 @@ public record Target(
             origin));
   }
 
+  /** A target of which only the address is stated. */
+  public static Target at(Optional<Address> address, Origin origin) {
+    return new Target(PartialLabels.NONE, address, Optional.empty(), Optional.empty(), origin);
+  }
+
   Target withAnyFurtherLabels() {
     return new Target(labels.opened(), address, probedUrl, workload, origin);
   }

@@ -5,7 +5,6 @@ import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Conclusion;
 import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Origin;
-import dev.skew.monitoring.evidence.PartialLabels;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.FileNames;
@@ -38,14 +37,7 @@ record ContainerRuler(Container container) implements RuleLoading {
     Origin origin = container.origin();
     List<Target> notifiers =
         flags().values("notifier.url").stream()
-            .map(
-                url ->
-                    new Target(
-                        PartialLabels.NONE,
-                        Address.parse(url),
-                        Optional.empty(),
-                        Optional.empty(),
-                        origin))
+            .map(url -> Target.at(Address.parse(url), origin))
             .toList();
     PrometheusServer.Alerting alerting =
         new PrometheusServer.Alerting(

@@ -31,7 +31,7 @@ final class OperatedAgents {
   private final Selection selection;
   private final KubernetesDiscovery discovery;
   private final MonitorJobs generator;
-  private final List<Objection> objections = new ArrayList<>();
+  private final List<Objection> objections;
   private final List<Monitor> monitors = new ArrayList<>();
   private final List<Agent> agents = new ArrayList<>();
 
@@ -44,9 +44,14 @@ final class OperatedAgents {
     }
   }
 
-  OperatedAgents(Deployment deployment, Selection selection, KubernetesDiscovery discovery) {
+  OperatedAgents(
+      Deployment deployment,
+      Selection selection,
+      KubernetesDiscovery discovery,
+      List<Objection> objections) {
     this.deployment = deployment;
     this.selection = selection;
+    this.objections = objections;
     this.discovery = discovery;
     this.generator = new MonitorJobs(deployment, discovery);
     selection.all("VMAgent", "VMSingle").stream()
@@ -63,10 +68,6 @@ final class OperatedAgents {
 
   List<PrometheusServer> servers() {
     return agents.stream().map(Agent::server).toList();
-  }
-
-  List<Objection> objections() {
-    return objections;
   }
 
   List<Monitor> monitors() {
@@ -114,7 +115,7 @@ final class OperatedAgents {
   }
 
   private PrometheusServer server(Manifest agent) {
-    ConfigFile spec = Selection.specOf(agent);
+    ConfigFile spec = agent.spec();
     List<ScrapeConfig> jobs = new ArrayList<>();
     for (ScrapeKind kind : ScrapeKind.values()) {
       for (Manifest resource : kind.resources(selection)) {
@@ -138,7 +139,7 @@ final class OperatedAgents {
 
   private List<ScrapeConfig> jobsOf(ScrapeTranslation translation, Manifest agent) {
     Manifest resource = translation.resource();
-    ConfigFile spec = Selection.specOf(agent);
+    ConfigFile spec = agent.spec();
     String prefix = translation.kind().prefix();
     Conclusion isSelected = selection.selects(agent, prefix, resource);
     List<ScrapeConfig> jobs;
@@ -165,10 +166,7 @@ final class OperatedAgents {
 
   private ScrapeConfig readJob(ConfigFile job, ConfigFile spec) {
     return AgentOutput.readJob(
-        job,
-        ScrapeConfig.interval(
-            spec.has("scrapeInterval") ? spec.text("scrapeInterval") : DEFAULT_INTERVAL),
-        discovery);
+        job, ScrapeConfig.interval(spec.textOr("scrapeInterval", DEFAULT_INTERVAL)), discovery);
   }
 
   private List<ConfigFile> entry(ConfigFile spec, String key) {

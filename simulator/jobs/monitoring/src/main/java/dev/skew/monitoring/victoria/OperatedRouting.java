@@ -6,7 +6,6 @@ import dev.skew.monitoring.evidence.Conclusion;
 import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Objection;
 import dev.skew.monitoring.evidence.Origin;
-import dev.skew.monitoring.evidence.PartialLabels;
 import dev.skew.monitoring.operator.Unselected;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.ConfigTree;
@@ -40,17 +39,22 @@ final class OperatedRouting {
   private final List<Manifest> resources;
   private final List<Operated> all = new ArrayList<>();
   private final List<Unselected> unselected = new ArrayList<>();
-  private final List<Objection> objections = new ArrayList<>();
+  private final List<Objection> objections;
 
   private record Operated(Manifest resource, Alertmanager alertmanager) {}
 
-  OperatedRouting(Deployment deployment, Selection selection, Alertmanagers alertmanagers) {
+  OperatedRouting(
+      Deployment deployment,
+      Selection selection,
+      Alertmanagers alertmanagers,
+      List<Objection> objections) {
     this.deployment = deployment;
     this.selection = selection;
+    this.objections = objections;
     this.alertmanagers = alertmanagers;
     this.resources = selection.all("VMAlertmanager");
     for (Manifest server : resources) {
-      ConfigFile spec = Selection.specOf(server);
+      ConfigFile spec = server.spec();
       List<Branch> branches = branchesOf(server);
       RoutingBranches.Order order =
           spec.isTrue("disableRouteContinueEnforce")
@@ -61,10 +65,6 @@ final class OperatedRouting {
         objections.addAll(ResourceKeys.unknownIn(server, List.of(base.part())));
       }
     }
-  }
-
-  List<Objection> objections() {
-    return objections;
   }
 
   /** The routing resources that no VMAlertmanager selects. */
@@ -82,13 +82,7 @@ final class OperatedRouting {
     FileNames.nearest(sender.source(), named, each -> each.resource.file().origin().source())
         .forEach(each -> found.add(each.alertmanager));
     for (ConfigFile notifier : notifiers) {
-      Target target =
-          new Target(
-              PartialLabels.NONE,
-              Address.parse(notifier.text("url")),
-              Optional.empty(),
-              Optional.empty(),
-              notifier.origin());
+      Target target = Target.at(Address.parse(notifier.text("url")), notifier.origin());
       found.addAll(alertmanagers.at(target, sender.source()));
     }
     return found.isEmpty() ? List.of(Alertmanager.UNKNOWN) : found;
@@ -151,7 +145,7 @@ final class OperatedRouting {
   }
 
   private List<Branch> branchesOf(Manifest server) {
-    ConfigFile spec = Selection.specOf(server);
+    ConfigFile spec = server.spec();
     List<Branch> branches = new ArrayList<>();
     List<Manifest> configs =
         selection.all("VMAlertmanagerConfig", "AlertmanagerConfig").stream()
@@ -189,7 +183,7 @@ final class OperatedRouting {
           .branch(config)
           .map(each -> each.includedIf(ResourceKeys.lacks(server, "enforcedTopRouteMatchers")));
     }
-    ConfigFile spec = Selection.specOf(config);
+    ConfigFile spec = config.spec();
     if (spec.has("route") && server.has("enforcedTopRouteMatchers")) {
       List<ConfigTree> matchers =
           Stream.concat(

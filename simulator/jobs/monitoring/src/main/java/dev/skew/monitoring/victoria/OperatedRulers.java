@@ -16,21 +16,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Compiles each VMAlert into a server. */
-record OperatedRulers(Selection selection, DataSources sources, OperatedRouting routing) {
+record OperatedRulers(
+    Selection selection, DataSources sources, OperatedRouting routing, List<Objection> objections) {
   private static final RemoteRuler.Omission OMISSION =
       new RemoteRuler.Omission(
           "no VMAlert selects these rules",
           "give the resource the labels and the namespace that the VMAlert selects, or widen its selectors");
 
-  /** The server of one VMAlert, and the objections to its resource. */
-  record Compiled(PrometheusServer server, List<Objection> objections) {}
-
-  List<Compiled> compile() {
+  List<PrometheusServer> compile() {
     return selection.all("VMAlert").stream().map(this::compile).toList();
   }
 
-  private Compiled compile(Manifest ruler) {
-    ConfigFile spec = Selection.specOf(ruler);
+  private PrometheusServer compile(Manifest ruler) {
+    ConfigFile spec = ruler.spec();
     List<ConfigFile> notifiers =
         Stream.concat(spec.part("notifier").stream(), spec.items("notifiers").stream()).toList();
     DataSource source =
@@ -57,11 +55,12 @@ record OperatedRulers(Selection selection, DataSources sources, OperatedRouting 
                 routing.notifiedBy(notifiers, ruler.file().origin()),
                 OMISSION)
             .toServer(spec.origin(), alerting, Optional.empty());
-    return new Compiled(server, ResourceKeys.unknownIn(ruler, List.of(server.part())));
+    objections.addAll(ResourceKeys.unknownIn(ruler, List.of(server.part())));
+    return server;
   }
 
   private Optional<Conclusion> loads(Manifest ruler, RuleUnit unit) {
-    ConfigFile spec = Selection.specOf(ruler);
+    ConfigFile spec = ruler.spec();
     Conclusion isRunning =
         spec.text("replicaCount").equals("0")
             ? Conclusion.no(spec.originAt("replicaCount").says(ruler + " has no replica"))
@@ -77,7 +76,7 @@ record OperatedRulers(Selection selection, DataSources sources, OperatedRouting 
   }
 
   private static Conclusion hasNotifier(Manifest ruler, List<ConfigFile> notifiers) {
-    ConfigFile spec = Selection.specOf(ruler);
+    ConfigFile spec = ruler.spec();
     if (spec.isTrue("extraArgs", "notifier.blackhole")) {
       return Conclusion.no(
           spec.originAt("extraArgs", "notifier.blackhole").says("discards the alerts of " + ruler));

@@ -34,7 +34,7 @@ final class RelabelSteps {
   }
 
   private static Mapping plain(ConfigFile step) {
-    String action = step.has("action") ? step.text("action").toLowerCase(Locale.ROOT) : "replace";
+    String action = step.textOr("action", "replace").toLowerCase(Locale.ROOT);
     List<String> sources = step.texts(step.has("sourceLabels") ? "sourceLabels" : "source_labels");
     if (action.equals("keep_metrics") || action.equals("drop_metrics")) {
       action = action.replace("_metrics", "");

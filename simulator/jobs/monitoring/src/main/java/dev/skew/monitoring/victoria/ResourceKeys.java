@@ -22,7 +22,7 @@ final class ResourceKeys {
    */
   static List<Objection> unknownIn(Manifest resource, List<Part> parts) {
     return SCHEMA
-        .check(Selection.specOf(resource), resource.kind(), Program.lenient("a " + resource.kind()))
+        .check(resource.spec(), resource.kind(), Program.lenient("a " + resource.kind()))
         .objections()
         .stream()
         .map(each -> each.against(parts))

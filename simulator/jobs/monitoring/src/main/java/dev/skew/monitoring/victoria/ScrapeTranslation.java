@@ -28,7 +28,7 @@ record ScrapeTranslation(ScrapeKind kind, Manifest resource, List<ConfigFile> te
     if (isConverted() && template.isEmpty()) {
       return resource;
     }
-    ConfigFile spec = Selection.specOf(resource);
+    ConfigFile spec = resource.spec();
     Mapping translated =
         switch (kind) {
           case SERVICE -> withEndpoints(spec, "endpoints");
@@ -91,7 +91,7 @@ record ScrapeTranslation(ScrapeKind kind, Manifest resource, List<ConfigFile> te
 
   /** The entries of {@code scrape_configs} for a kind without a counterpart. */
   List<ConfigFile> asJobs(String namespace) {
-    ConfigFile spec = Selection.specOf(resource);
+    ConfigFile spec = resource.spec();
     String name = namespace + "/" + resource.name();
     if (kind == ScrapeKind.NODE) {
       return List.of(nodeJob(spec, name).toFile(spec));

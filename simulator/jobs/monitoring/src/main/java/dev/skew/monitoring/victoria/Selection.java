@@ -1,6 +1,5 @@
 package dev.skew.monitoring.victoria;
 
-import dev.skew.monitoring.chart.Values;
 import dev.skew.monitoring.evidence.Conclusion;
 import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Fact;
@@ -64,18 +63,12 @@ final class Selection {
 
   /** The resources of some kinds, without the patches for them. */
   List<Manifest> all(String... kinds) {
-    return deployment.repository().ofKind(kinds).stream()
-        .filter(each -> !deployment.overlays().isPatch(each))
-        .toList();
+    return deployment.objects(kinds);
   }
 
   /** Whether it is a resource of the Prometheus Operator. */
   static boolean isConverted(Manifest resource) {
     return !resource.kind().startsWith("VM");
-  }
-
-  static ConfigFile specOf(Manifest resource) {
-    return Values.section(resource.file(), "spec");
   }
 
   /**
@@ -98,7 +91,7 @@ final class Selection {
   }
 
   private Conclusion bySelectors(Manifest server, String prefix, Manifest resource) {
-    ConfigFile spec = specOf(server);
+    ConfigFile spec = server.spec();
     String key = prefix + "Selector";
     String namespaceKey = prefix + "NamespaceSelector";
     if (!spec.has(key) && !spec.has(namespaceKey)) {

@@ -36,26 +36,22 @@ public record VictoriaServers(
       DataSources others,
       Alertmanagers alertmanagers) {
     Selection selection = new Selection(deployment);
-    OperatedAgents operated = new OperatedAgents(deployment, selection, discovery);
+    List<Objection> objections = new ArrayList<>();
+    OperatedAgents operated = new OperatedAgents(deployment, selection, discovery, objections);
     ContainerAgents contained = new ContainerAgents(deployment, discovery);
     DataSources sources =
         others
             .with(operated.servers(), operated.stores())
             .with(contained.servers(), contained.stores(others));
-    OperatedRouting routing = new OperatedRouting(deployment, selection, alertmanagers);
-    List<OperatedRulers.Compiled> rulers =
-        new OperatedRulers(selection, sources, routing).compile();
+    OperatedRouting routing = new OperatedRouting(deployment, selection, alertmanagers, objections);
 
     List<PrometheusServer> servers = new ArrayList<>(operated.servers());
     servers.addAll(contained.servers());
-    rulers.forEach(each -> servers.add(each.server()));
+    servers.addAll(new OperatedRulers(selection, sources, routing, objections).compile());
     deployment.containers().stream()
         .filter(each -> each.program().equals("vmalert"))
         .forEach(each -> servers.add(new ContainerRuler(each).server(sources, alertmanagers)));
 
-    List<Objection> objections = new ArrayList<>(operated.objections());
-    objections.addAll(routing.objections());
-    rulers.forEach(each -> objections.addAll(each.objections()));
     return new VictoriaServers(
         servers, operated.monitors(), routing.unselected(), sources, objections);
   }

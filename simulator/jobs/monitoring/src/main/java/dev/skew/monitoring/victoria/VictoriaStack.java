@@ -159,14 +159,12 @@ public final class VictoriaStack {
 
   private void addSelfScrape(String key, String component, String defaultPort) {
     ConfigFile spec =
-        values.part(key, "spec", component).orElseGet(() -> Values.section(values, key, "spec"));
+        values.part(key, "spec", component).orElseGet(() -> values.section(key, "spec"));
     if (isEnabled(key) && !spec.isTrue("disableSelfServiceScrape")) {
       String name = component + "-" + fullName;
       Mapping labels = out.map(NAME, component, "app.kubernetes.io/instance", fullName);
-      Mapping port = out.port("http", spec.has("port") ? spec.text("port") : defaultPort);
-      out.add(
-          out.object("Service", name, release.namespace(), labels)
-              .with("spec", out.map().with("ports", List.of(port))));
+      Mapping port = out.port("http", spec.textOr("port", defaultPort));
+      out.addService(name, release.namespace(), labels, port);
       out.add(
           out.object("VMServiceScrape", name, release.namespace(), labels)
               .with(
@@ -197,7 +195,7 @@ public final class VictoriaStack {
   private void addExporter(
       String chart, String portName, BiConsumer<Rendering, ConfigFile> renderer) {
     if (isEnabled(chart)) {
-      renderer.accept(out, Values.section(values, chart));
+      renderer.accept(out, values.section(chart));
       String name = values.text(chart, "nameOverride");
       addServiceScrape(chart, selecting(out.map(NAME, name.isEmpty() ? chart : name), portName));
     }
@@ -216,18 +214,13 @@ public final class VictoriaStack {
       Mapping labels =
           out.map(COMPONENT, kebabCase(key), "jobLabel", kebabCase(key))
               .mergedWith(map(key, "service", "labels"));
-      Mapping spec =
-          out.map()
-              .with(
-                  "ports", List.of(out.port("http-metrics", values.text(key, "service", "port"))));
+      Mapping port = out.port("http-metrics", values.text(key, "service", "port"));
       String namespace =
           values
               .part(key, "service", "namespace")
               .map(ConfigFile::text)
               .orElse(values.text("defaultScrapeService", "namespace"));
-      out.add(
-          out.object("Service", fullName + "-" + kebabCase(key), Optional.of(namespace), labels)
-              .with("spec", spec));
+      out.addService(fullName + "-" + kebabCase(key), Optional.of(namespace), labels, port);
       addServiceScrape(
           key,
           inNamespace(namespace, selecting(labels, "http-metrics")).with("jobLabel", COMPONENT));

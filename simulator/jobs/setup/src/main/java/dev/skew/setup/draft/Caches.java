@@ -18,20 +18,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Decides which servers are caches, which calls they answer, and how often. */
-final class Caches {
+record Caches(Nodes nodes, Notes notes) {
 
   private static final double ASSUMED_HIT_RATIO = 0.9;
   private static final double MAX_HIT_RATIO = 0.999;
   private static final double MAX_TTL_SECONDS = 86_400;
   private static final long MAX_KEYS = 1_000_000_000;
-
-  private final Nodes nodes;
-  private final Notes notes;
-
-  Caches(Nodes nodes, Notes notes) {
-    this.nodes = nodes;
-    this.notes = notes;
-  }
 
   /** Gives each Redis that holds queues a cache too, if its metrics or its callers suggest one. */
   void addBesideQueues() {

@@ -5,7 +5,6 @@ import dev.skew.setup.draft.Corrections.Use;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** Applies the corrections of calls, each as soon as drafting has added both of its ends. */
@@ -89,25 +88,23 @@ final class CorrectedCalls {
     if (from.isEmpty() || to.isEmpty() || from.equals(to)) {
       return Optional.empty();
     }
-    return Optional.of(
-        new Edge(
-            from.get(), to.get(), correction.use(), correction.share(), correction.citation()));
+    return Optional.of(new Edge(from.get(), to.get(), correction));
   }
 
   /** A correction with its nodes. */
-  private record Edge(Node from, Node to, Use use, OptionalDouble share, Citation citation) {
+  private record Edge(Node from, Node to, Corrections.Call stated) {
 
     /** Returns false unless the edge leads from a broker to an application. */
     boolean correctSubscription() {
       if (!from.carriesMessages() || to.role() != Node.Role.APPLICATION) {
         return false;
       }
-      if (use == Use.NONE) {
+      if (stated.use() == Use.NONE) {
         from.exclude(to);
       } else {
         from.allow(to);
         to.subscriptions.add(from);
-        to.deliveries.put(from, Call.corrected(to, citation));
+        to.deliveries.put(from, Call.corrected(to, stated.citation()));
       }
       return true;
     }
@@ -117,7 +114,7 @@ final class CorrectedCalls {
       if (from.role() != Node.Role.APPLICATION && !isValidRoute()) {
         return false;
       }
-      if (use == Use.NONE) {
+      if (stated.use() == Use.NONE) {
         to.hasLostCaller |= from.calls(to);
         from.exclude(to);
       } else {
@@ -129,26 +126,27 @@ final class CorrectedCalls {
     /** The routes of an ingress lead to applications, and are never optional. */
     private boolean isValidRoute() {
       return from.role() == Node.Role.INGRESS
-          && (use == Use.NONE || (use != Use.OPTIONAL && to.role() == Node.Role.APPLICATION));
+          && (stated.use() == Use.NONE
+              || (stated.use() != Use.OPTIONAL && to.role() == Node.Role.APPLICATION));
     }
 
     /** The new call keeps what the correction does not contradict. */
     private void replaceCall() {
       Optional<Call> old = from.callTo(to);
       from.allow(to);
-      Call call = Call.corrected(to, citation);
+      Call call = Call.corrected(to, stated.citation());
       from.replaceCall(call);
       if (old.filter(each -> !Call.Basis.ADDRESS.isStrongerThan(each.basis)).isEmpty()) {
         from.addedCallees.add(to);
       }
       old.ifPresent(each -> call.paths.putAll(each.paths));
-      if (use == Use.SHARE) {
+      if (stated.use() == Use.SHARE) {
         old.ifPresent(each -> call.isOptional = each.isOptional);
-        call.share = share.orElseThrow();
+        call.share = stated.share().orElseThrow();
         call.isShareStated = true;
       } else {
         old.ifPresent(call::copyUseOf);
-        call.isOptional = use == Use.OPTIONAL;
+        call.isOptional = stated.use() == Use.OPTIONAL;
       }
     }
   }

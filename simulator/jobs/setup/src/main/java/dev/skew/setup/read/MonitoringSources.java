@@ -79,8 +79,7 @@ public final class MonitoringSources {
   /** The hosts that any of the servers probes. */
   public Set<String> probedHosts() {
     return servers().stream()
-        .flatMap(server -> server.jobs().stream())
-        .flatMap(job -> job.targets().stream())
+        .flatMap(server -> server.targets().stream())
         .flatMap(target -> target.probed().stream())
         .map(address -> address.host())
         .collect(Collectors.toSet()); // never iterated

@@ -56,9 +56,7 @@ record BrokenProbeCheck(CheckInfo info) implements Check {
       return defect(
           job, "scrapes the exporter's own metrics instead of probing", "set metrics_path: /probe");
     }
-    boolean isSettled =
-        settings.has("static_configs")
-            && settings.descendants().noneMatch(each -> Placeholders.areIn(each.text()));
+    boolean isSettled = settings.has("static_configs") && !settings.hasPlaceholders();
     if (isSettled && job.targets().stream().allMatch(each -> each.probedUrl().isEmpty())) {
       return defect(
           job,

@@ -70,8 +70,7 @@ record Dependents(Wiring wiring) {
           default ->
               wiring.monitors().stream()
                   .filter(each -> each.resource().equals(resource))
-                  .flatMap(each -> each.jobs().stream())
-                  .map(ScrapeConfig::part);
+                  .flatMap(each -> each.parts().stream());
         };
     return parts.toList();
   }

@@ -27,15 +27,10 @@ final class Scraping {
     this.wiring = inspection.wiring();
     this.servers =
         wiring.servers().stream().filter(each -> !(each.rules() instanceof RemoteRuler)).toList();
-    this.jobs =
-        servers.stream()
-            .flatMap(each -> each.jobs().stream())
-            .filter(job -> job.isActive().isPossible())
-            .toList();
+    this.jobs = wiring.jobs();
     this.ofMonitors =
         wiring.monitors().stream()
-            .flatMap(each -> each.jobs().stream())
-            .map(ScrapeConfig::part)
+            .flatMap(each -> each.parts().stream())
             .collect(Collectors.toSet());
     wiring.monitors().forEach(monitor -> monitor.selected().forEach(this::watch));
     wiring

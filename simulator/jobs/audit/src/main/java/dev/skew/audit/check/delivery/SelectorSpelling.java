@@ -9,6 +9,7 @@ import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.evidence.Spellings;
 import dev.skew.monitoring.evidence.Vocabulary;
 import dev.skew.monitoring.repository.Manifest;
+import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.scrape.KnownExporter;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.ExprTrees;
@@ -63,8 +64,7 @@ final class SelectorSpelling {
   private static Optional<String> findStrayNamespace(Wiring wiring) {
     List<String> selected =
         wiring.units().stream()
-            .flatMap(each -> each.allRules().stream())
-            .flatMap(rule -> ExprTrees.walk(rule.expression(), Expr.VectorSelector.class))
+            .flatMap(RuleUnit::selectors)
             .flatMap(each -> each.matchers().stream())
             .filter(each -> each.name().equals(NAMESPACE))
             .flatMap(each -> each.listedValues().stream())

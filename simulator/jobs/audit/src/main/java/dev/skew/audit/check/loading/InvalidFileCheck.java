@@ -4,7 +4,6 @@ import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
-import dev.skew.audit.finding.Level;
 import dev.skew.audit.trace.PlacedUnit;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Answer;
@@ -48,7 +47,7 @@ record InvalidFileCheck(CheckInfo info) implements Check {
         .forEach(each -> findings.addAll(unparsed(each, wiring)));
     wiring.objections().stream()
         .filter(each -> each.kind() == Objection.Kind.REFUSED)
-        .forEach(each -> findings.add(findingOf(each)));
+        .forEach(each -> findings.add(info.report(each)));
     for (PlacedUnit placed : inspection.units()) {
       if (isRefused(placed)) {
         findings.add(invalidRules(placed));
@@ -62,13 +61,6 @@ record InvalidFileCheck(CheckInfo info) implements Check {
   @Override
   public boolean failsWithoutAlerts() {
     return true;
-  }
-
-  private AuditFinding findingOf(Objection objection) {
-    Level level = objection.kind() == Objection.Kind.UNINTERPRETED_KEY ? Level.NOTE : Level.ERROR;
-    return info.at(objection.place(), level, objection.message(), objection.fix())
-        .breaking(objection.parts())
-        .unless(objection.unless());
   }
 
   private List<AuditFinding> unparsed(UnreadFile file, Wiring wiring) {
@@ -195,7 +187,7 @@ record InvalidFileCheck(CheckInfo info) implements Check {
     Part broken = readsFile(loader) ? server.part() : unit.part();
     return objections.stream()
         .limit(MAX_PROBLEMS)
-        .map(each -> weighed(findingOf(each).breaking(broken), loader))
+        .map(each -> weighed(info.report(each).breaking(broken), loader))
         .toList();
   }
 

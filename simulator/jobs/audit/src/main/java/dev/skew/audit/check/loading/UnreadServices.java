@@ -45,9 +45,7 @@ record UnreadServices(Wiring wiring) {
 
   /** The addresses of a service that a server scrapes or sends its alerts to. */
   private List<Target> targetsOf(PrometheusServer server, Container service) {
-    return Stream.concat(
-            server.jobs().stream().flatMap(job -> job.targets().stream()),
-            server.alerting().alertmanagers().stream())
+    return Stream.concat(server.targets().stream(), server.alerting().alertmanagers().stream())
         .filter(target -> wiring.hosts().of(target).contains(service))
         .toList();
   }

@@ -131,7 +131,7 @@ final class NetworkPolicies {
       return false;
     }
     String first = range.text("port");
-    String last = range.has("endPort") ? range.text("endPort") : first;
+    String last = range.textOr("endPort", first);
     if (!Stream.of(first, port, last).allMatch(each -> each.matches("\\d{1,5}"))) {
       return true;
     }
