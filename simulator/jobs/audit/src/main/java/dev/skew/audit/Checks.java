@@ -5,7 +5,7 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.comment.InvalidIgnoreCheck;
 import dev.skew.audit.check.connection.ConnectionChecks;
 import dev.skew.audit.check.delivery.DeliveryChecks;
-import dev.skew.audit.check.expression.ExpressionChecks;
+import dev.skew.audit.check.expression.ExpressionCheck;
 import dev.skew.audit.check.grafana.BrokenProvisioningCheck;
 import dev.skew.audit.check.loading.LoadingChecks;
 import dev.skew.audit.check.monitor.MonitorChecks;
@@ -41,7 +41,7 @@ public final class Checks {
           .toList();
 
   public static final List<Check> ALL =
-      Stream.concat(OF_WIRING.stream(), ExpressionChecks.ALL.stream()).toList();
+      Stream.concat(OF_WIRING.stream(), ExpressionCheck.ALL.stream()).toList();
 
   private Checks() {}
 

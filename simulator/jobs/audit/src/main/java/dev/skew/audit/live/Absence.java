@@ -6,20 +6,10 @@ import dev.skew.monitoring.evidence.Fact;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * Why a server has no series for a selector.
- *
- * @param mayAwaitFailure whether a program may create them only when something fails
- */
-public record Absence(
-    Outlook outlook,
-    Presence.Cause cause,
-    String reason,
-    String fix,
-    List<Fact> evidence,
-    boolean mayAwaitFailure) {
+/** Why a server has no series for a selector. */
+public record Absence(Outlook outlook, Presence.Gap gap, List<Fact> evidence) {
   Absence(Outlook outlook, Presence.Cause cause, String reason, String fix, List<Fact> evidence) {
-    this(outlook, cause, reason, fix, evidence, /* mayAwaitFailure= */ false);
+    this(outlook, new Presence.Gap(cause, Level.WARNING, reason, fix), evidence);
   }
 
   /** Whether the series can still appear. */
@@ -41,19 +31,14 @@ public record Absence(
   /** The same absence, with a reason why it may end. */
   Absence excusedBy(Fact excuse) {
     return new Absence(
-        Outlook.OPEN,
-        cause,
-        reason,
-        fix,
-        Stream.concat(evidence.stream(), Stream.of(excuse)).toList(),
-        mayAwaitFailure);
+        Outlook.OPEN, gap, Stream.concat(evidence.stream(), Stream.of(excuse)).toList());
   }
 
   Absence perhapsUntilFailure() {
-    return new Absence(outlook, cause, reason, fix, evidence, /* mayAwaitFailure= */ true);
-  }
-
-  public Presence.Gap gap() {
-    return new Presence.Gap(cause, Level.WARNING, reason, fix, mayAwaitFailure);
+    return new Absence(
+        outlook,
+        new Presence.Gap(
+            gap.cause(), gap.level(), gap.reason(), gap.fix(), /* mayAwaitFailure= */ true),
+        evidence);
   }
 }

@@ -200,7 +200,10 @@ public record RunningPrometheus(
                   targets,
                   Relabeling.NONE,
                   /* honorsLabels= */ false,
-                  Optional.empty()));
+                  Optional.empty(),
+                  Optional.empty(),
+                  List.of(),
+                  Conclusion.YES));
         });
     return jobs;
   }

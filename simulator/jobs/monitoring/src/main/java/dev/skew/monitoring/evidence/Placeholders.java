@@ -31,4 +31,9 @@ public final class Placeholders {
     return hasMarker
         && (text.contains("{%") || text.contains("<%") || VARIABLE.matcher(text).find());
   }
+
+  /** Whether a value is set, and is final. */
+  public static boolean isLiteral(String text) {
+    return !text.isEmpty() && !areIn(text);
+  }
 }

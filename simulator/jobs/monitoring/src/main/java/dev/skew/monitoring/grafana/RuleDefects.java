@@ -31,8 +31,7 @@ record RuleDefects(Installation grafana, ProvisionedSources sources) {
         String uid = rule.text("uid");
         ConfigFile earlier = byUid.put(List.of(Installation.organizationOf(group), uid), rule);
         if (earlier != null
-            && !uid.isEmpty()
-            && !Placeholders.areIn(uid)
+            && Placeholders.isLiteral(uid)
             && !earlier.text("title").equals(rule.text("title"))) {
           defects.add(
               ProvisioningDefect.ofRule(
@@ -50,7 +49,7 @@ record RuleDefects(Installation grafana, ProvisionedSources sources) {
 
   private static Optional<ProvisioningDefect> brokenCondition(ConfigFile rule) {
     String name = rule.text("condition");
-    if (name.isEmpty() || Placeholders.areIn(name)) {
+    if (!Placeholders.isLiteral(name)) {
       return Optional.empty();
     }
     Optional<ConfigFile> condition = node(rule, name);

@@ -40,7 +40,7 @@ final class StartRefusals {
         ScrapeConfig.interval(interval)
             .filter(millis -> millis % SCHEDULER_TICK_MILLIS == 0)
             .isPresent();
-    if (isLiteral(interval) && !fitsScheduler) {
+    if (Placeholders.isLiteral(interval) && !fitsScheduler) {
       refuse(
           group.originAt("interval"),
           "an interval that is no multiple of 10s",
@@ -55,7 +55,7 @@ final class StartRefusals {
       require(rule, "a rule", "condition");
     }
     String uid = grafana.text(rule, "uid");
-    if (isLiteral(uid) && uid.length() > MAX_UID_LENGTH) {
+    if (Placeholders.isLiteral(uid) && uid.length() > MAX_UID_LENGTH) {
       refuse(
           rule.originAt("uid"),
           "a uid of more than " + MAX_UID_LENGTH + " characters",
@@ -80,7 +80,7 @@ final class StartRefusals {
 
   private void checkState(ConfigFile rule, String key, List<String> states) {
     String state = grafana.text(rule, key).strip();
-    if (isLiteral(state) && !states.contains(state)) {
+    if (Placeholders.isLiteral(state) && !states.contains(state)) {
       refuse(
           rule.originAt(key), "this value of " + key, "write one of " + String.join(", ", states));
     }
@@ -131,10 +131,6 @@ final class StartRefusals {
             "pass the variable under environment, and write it as ${NAME}, without a default");
       }
     }
-  }
-
-  private static boolean isLiteral(String text) {
-    return !text.isEmpty() && !Placeholders.areIn(text);
   }
 
   private void refuse(Origin place, String what, String fix) {

@@ -6,6 +6,7 @@ import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.PartialLabels;
+import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Deployment;
 import dev.skew.monitoring.repository.LabelSelector;
 import dev.skew.monitoring.repository.Manifest;
@@ -21,8 +22,30 @@ public record NamespaceLabels(Deployment deployment) {
   /** The API server gives each namespace this label. */
   private static final String NAME = "kubernetes.io/metadata.name";
 
+  /**
+   * Whether a server searches the namespace of a resource. Without a selector, it searches only its
+   * own.
+   *
+   * @param key the key of the selector in the specification of the server
+   * @param confinement explains that the server has no such selector
+   */
+  public Conclusion searches(Manifest server, String key, Manifest resource, Fact confinement) {
+    Optional<ConfigFile> stated = server.file().part("spec", key);
+    if (stated.isPresent()) {
+      LabelSelector selector = LabelSelector.of(stated.get());
+      return select(selector, resource)
+          .because(List.of(stated.get().origin().says(key + " is " + selector)));
+    }
+    Optional<String> own = deployment.overlays().namespaceOf(server);
+    Optional<String> other = deployment.overlays().namespaceOf(resource);
+    if (own.isEmpty() || other.isEmpty()) {
+      return Conclusion.yes(IS_WHERE_SOUGHT);
+    }
+    return own.equals(other) ? Conclusion.YES : Conclusion.no(confinement);
+  }
+
   /** Whether a selector selects the namespace of a resource. */
-  public Conclusion select(LabelSelector selector, Manifest resource) {
+  private Conclusion select(LabelSelector selector, Manifest resource) {
     if (selector.requirements().isEmpty()) {
       return Conclusion.YES;
     }

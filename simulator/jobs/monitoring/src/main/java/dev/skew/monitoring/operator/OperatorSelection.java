@@ -156,19 +156,8 @@ public record OperatorSelection(
   }
 
   private Conclusion byNamespace(String key, Manifest resource) {
-    Optional<LabelSelector> selector = spec.part(key).map(LabelSelector::of);
-    if (selector.isPresent()) {
-      return new NamespaceLabels(deployment)
-          .select(selector.get(), resource)
-          .because(List.of(spec.originAt(key).says(key + " is " + selector.get())));
-    }
-    Optional<String> other = deployment.overlays().namespaceOf(resource);
-    if (namespace.isEmpty() || other.isEmpty()) {
-      return Conclusion.yes(NamespaceLabels.IS_WHERE_SOUGHT);
-    }
-    return namespace.equals(other)
-        ? Conclusion.YES
-        : Conclusion.no(
-            spec.origin().says("has no " + key + ", and so selects only in its own namespace"));
+    Fact confinement =
+        spec.origin().says("has no " + key + ", and so selects only in its own namespace");
+    return new NamespaceLabels(deployment).searches(manifest, key, resource, confinement);
   }
 }

@@ -44,8 +44,7 @@ final class TargetSearch {
       Manifest monitor, List<String> namespaces, Candidates candidates, ClusterObjects cluster) {
     this.monitor = monitor;
     this.namespaces = namespaces;
-    this.selector =
-        monitor.file().part("spec", "selector").map(LabelSelector::of).orElse(LabelSelector.ALL);
+    this.selector = LabelSelector.at(monitor.file(), "spec", "selector");
     List<Candidate> matching = preferringOwnRelease(candidates.matching(selector));
     this.possible = matching.stream().filter(each -> each.isIn(namespaces).isPossible()).toList();
     this.certain = possible.stream().filter(this::hasLabels).toList();

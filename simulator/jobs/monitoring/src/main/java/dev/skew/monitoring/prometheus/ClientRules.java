@@ -1,5 +1,6 @@
 package dev.skew.monitoring.prometheus;
 
+import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.schema.Validation;
 import java.util.List;
@@ -44,18 +45,19 @@ record ClientRules(Refusals refusals) {
     client.entries("headers").forEach(this::checkHeader);
     client.entries("http_headers").forEach(this::checkHeader);
     for (String key : List.of("url", "proxy_url")) {
-      if (Refusals.isStated(client.text(key))
+      if (Placeholders.isLiteral(client.text(key))
           && MALFORMED_URL.matcher(client.text(key)).matches()) {
         refusals.add(client.originAt(key), "this " + key, "write a URL such as http://HOST:PORT");
       }
     }
-    if (client.isTrue("proxy_from_environment") && Refusals.isStated(client.text("proxy_url"))) {
+    if (client.isTrue("proxy_from_environment")
+        && Placeholders.isLiteral(client.text("proxy_url"))) {
       refusals.add(
           client.originAt("proxy_url"),
           "proxy_url together with proxy_from_environment",
           "keep only one of them");
     }
-    if (Refusals.isStated(client.text("no_proxy")) && !client.has("proxy_url")) {
+    if (Placeholders.isLiteral(client.text("no_proxy")) && !client.has("proxy_url")) {
       refusals.add(
           client.originAt("no_proxy"), "no_proxy without proxy_url", "remove it, or add proxy_url");
     }

@@ -75,7 +75,7 @@ record DiscoveryRules(Refusals refusals) {
   }
 
   private void requireWebAddress(ConfigFile discovery, String key) {
-    if (Refusals.isStated(discovery.text(key))
+    if (Placeholders.isLiteral(discovery.text(key))
         && !discovery.text(key).matches("(?i)https?://[^/].*")) {
       refusals.add(
           discovery.originAt(key), "this " + key, "start it with http://HOST or https://HOST");
@@ -87,7 +87,7 @@ record DiscoveryRules(Refusals refusals) {
       boolean isSet =
           discovery.part(key).stream()
               .flatMap(ConfigFile::descendants)
-              .anyMatch(each -> Refusals.isStated(each.text()) && !each.isFalse());
+              .anyMatch(each -> Placeholders.isLiteral(each.text()) && !each.isFalse());
       if (isSet && !discovery.has("api_server")) {
         refusals.add(
             discovery.originAt(key),
@@ -96,7 +96,8 @@ record DiscoveryRules(Refusals refusals) {
       }
     }
     if (discovery.isTrue("namespaces", "own_namespace")
-        && Refusals.isStated(discovery.text("api_server") + discovery.text("kubeconfig_file"))) {
+        && Placeholders.isLiteral(
+            discovery.text("api_server") + discovery.text("kubeconfig_file"))) {
       refusals.add(
           discovery.originAt("namespaces"),
           "own_namespace for another cluster",
@@ -113,8 +114,8 @@ record DiscoveryRules(Refusals refusals) {
           case "pod" -> List.of(role, "node");
           default -> List.of(role);
         };
-    if (Refusals.isStated(role)
-        && Refusals.isStated(selector.text("role"))
+    if (Placeholders.isLiteral(role)
+        && Placeholders.isLiteral(selector.text("role"))
         && !allowed.contains(selector.text("role"))) {
       refusals.add(
           selector.origin(), "a selector for this role", "write " + String.join(" or ", allowed));

@@ -59,13 +59,9 @@ final class Refusals {
     Set<String> names = new HashSet<>(); // never iterated
     for (ConfigFile entry : entries) {
       String name = entry.text(key);
-      if (isStated(name) && !entry.hasOptionalBlocks() && !names.add(name)) {
+      if (Placeholders.isLiteral(name) && !entry.hasOptionalBlocks() && !names.add(name)) {
         add(entry.origin(), "a second " + noun + " named " + name, "rename or remove one");
       }
     }
-  }
-
-  static boolean isStated(String text) {
-    return !text.isEmpty() && !Placeholders.areIn(text);
   }
 }

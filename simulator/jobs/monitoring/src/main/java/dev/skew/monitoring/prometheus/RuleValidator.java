@@ -114,7 +114,7 @@ public final class RuleValidator {
       if (name.isEmpty()) {
         refusals.add(rule.origin(), "a rule without a name", "set alert or record");
       } else if (program.isBefore(3, 0)
-          && Refusals.isStated(rule.text("record"))
+          && Placeholders.isLiteral(rule.text("record"))
           && !Quotes.isLegacyMetricName(name)) {
         refusals.add(rule.origin(), "this metric name", "use letters, digits, _ and :");
       }

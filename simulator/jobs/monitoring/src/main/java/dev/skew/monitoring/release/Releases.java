@@ -120,7 +120,7 @@ public final class Releases {
             .ofKind("PrometheusRule", "ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig")
             .stream()
             .map(each -> each.file().text("metadata", "labels", "release"))
-            .filter(label -> !label.isEmpty() && !Placeholders.areIn(label))
+            .filter(Placeholders::isLiteral)
             .collect(Collectors.groupingBy(label -> label, TreeMap::new, Collectors.counting()));
     String name =
         uses.entrySet().stream()

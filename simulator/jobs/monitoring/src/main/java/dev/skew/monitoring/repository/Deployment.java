@@ -72,4 +72,13 @@ public record Deployment(
   public List<Manifest> objects(String... kinds) {
     return repository.ofKind(kinds).stream().filter(each -> !overlays.isPatch(each)).toList();
   }
+
+  /** The containers of workloads, and of those behind Services. */
+  public List<Container> containersOf(List<Manifest> objects) {
+    List<Manifest> workloads =
+        objects.stream().flatMap(each -> cluster.workloadsOf(each).stream()).toList();
+    return containers.stream()
+        .filter(each -> each.workload().filter(workloads::contains).isPresent())
+        .toList();
+  }
 }

@@ -34,6 +34,11 @@ public record LabelSelector(List<LabelMatcher> requirements) {
     return new LabelSelector(requirements);
   }
 
+  /** The selector at some keys. An absent one selects everything. */
+  public static LabelSelector at(ConfigFile holder, String... keys) {
+    return holder.part(keys).map(LabelSelector::of).orElse(ALL);
+  }
+
   private static Optional<LabelMatcher> requirement(ConfigFile expression) {
     String name = expression.text("key");
     String values = String.join("|", expression.texts("values"));

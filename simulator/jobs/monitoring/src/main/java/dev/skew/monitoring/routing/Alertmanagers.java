@@ -216,7 +216,7 @@ public final class Alertmanagers {
       return runBy(hosts.of(target), place);
     }
     if (target.workload().isPresent()) {
-      return runBy(containersOf(List.of(target.workload().get())), place);
+      return runBy(deployment.containersOf(List.of(target.workload().get())), place);
     }
     List<String> labels =
         target.address().map(each -> List.of(each.host().split("\\.", -1))).orElse(List.of());
@@ -240,7 +240,7 @@ public final class Alertmanagers {
                         && leadsTo(name, services, each.resource().manifest()))
             .toList();
     if (selected.isEmpty()) {
-      return runBy(containersOf(services), place);
+      return runBy(deployment.containersOf(services), place);
     }
     List<OperatedAlertmanagers.Operated> beside =
         selected.stream()
@@ -292,14 +292,6 @@ public final class Alertmanagers {
                       .allMatch(
                           key -> each.file().text("spec", "selector", key).equals(ofPods.get(key)));
             });
-  }
-
-  private List<Container> containersOf(List<Manifest> objects) {
-    List<Manifest> workloads =
-        objects.stream().flatMap(each -> deployment.cluster().workloadsOf(each).stream()).toList();
-    return deployment.containers().stream()
-        .filter(each -> each.workload().filter(workloads::contains).isPresent())
-        .toList();
   }
 
   /** A container that runs a script can make its configuration from any file that it mounts. */

@@ -27,9 +27,6 @@ import java.util.stream.Stream;
  */
 public record RuleUnit(
     Form form, ConfigFile file, RuleFile rules, List<Fact> problems, Optional<Manifest> resource) {
-  public RuleUnit(Form form, ConfigFile file, RuleFile rules, List<Fact> problems) {
-    this(form, file, rules, problems, Optional.empty());
-  }
 
   /** How the rules reach a server. */
   public enum Form {
@@ -111,7 +108,8 @@ public record RuleUnit(
         reading.problems().stream()
             .filter(each -> !isInValues || each.path().contains("groups"))
             .map(each -> file.originOf(each).says(describe(each)))
-            .toList());
+            .toList(),
+        Optional.empty());
   }
 
   public static String describe(Problem problem) {

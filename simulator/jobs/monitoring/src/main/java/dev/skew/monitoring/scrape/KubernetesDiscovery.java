@@ -209,8 +209,7 @@ public final class KubernetesDiscovery {
     if (!names.isEmpty()) {
       Optional<String> own = offered.value(Discoverable.NAMESPACE);
       boolean isKnown =
-          own.isPresent()
-              && names.stream().noneMatch(name -> name.isEmpty() || Placeholders.areIn(name));
+          own.isPresent() && names.stream().noneMatch(name -> !Placeholders.isLiteral(name));
       Answer passes = isKnown ? Answer.of(names.contains(own.get())) : Answer.UNKNOWN;
       filters.add(
           new Relabeling.Filter(

@@ -34,30 +34,6 @@ public record ScrapeConfig(
     List<Sighting> sightings,
     Conclusion isActive) {
 
-  /** A job that is no entry of {@code scrape_configs}. */
-  public ScrapeConfig(
-      String name,
-      Origin origin,
-      Optional<Long> intervalMillis,
-      String path,
-      List<Target> targets,
-      Relabeling metricRelabeling,
-      boolean honorsLabels,
-      Optional<Fact> otherLabels) {
-    this(
-        name,
-        origin,
-        intervalMillis,
-        path,
-        targets,
-        metricRelabeling,
-        honorsLabels,
-        otherLabels,
-        Optional.empty(),
-        List.of(),
-        Conclusion.YES);
-  }
-
   public ScrapeConfig with(List<Target> otherTargets, Conclusion isRun) {
     return new ScrapeConfig(
         name,

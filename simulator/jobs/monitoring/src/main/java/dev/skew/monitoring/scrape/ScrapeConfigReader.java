@@ -144,8 +144,7 @@ public final class ScrapeConfigReader {
           && !relabeling.mayWrite(Target.ADDRESS)) {
         continue;
       }
-      Optional<String> text =
-          Optional.of(address.text()).filter(each -> !each.isEmpty() && !Placeholders.areIn(each));
+      Optional<String> text = Optional.of(address.text()).filter(Placeholders::isLiteral);
       Target.of(
               (own.isOpen() ? labels.opened() : labels).with(Target.ADDRESS, text),
               relabeling,

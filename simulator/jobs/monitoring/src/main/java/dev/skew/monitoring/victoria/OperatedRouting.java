@@ -91,11 +91,7 @@ final class OperatedRouting {
   /** A URL has the name of the Service, or that of one of its pods. */
   private boolean names(ConfigFile notifier, Manifest server) {
     if (notifier.has("selector")) {
-      LabelSelector selector =
-          notifier
-              .part("selector", "labelSelector")
-              .map(LabelSelector::of)
-              .orElse(LabelSelector.ALL);
+      LabelSelector selector = LabelSelector.at(notifier, "selector", "labelSelector");
       List<String> namespaces = notifier.texts("selector", "namespaceSelector", "matchNames");
       return selector.selects(deployment.overlays().labelsOf(server.file())) == Answer.YES
           && (namespaces.isEmpty()

@@ -12,7 +12,6 @@ import dev.skew.monitoring.repository.LabelSelector;
 import dev.skew.monitoring.repository.Manifest;
 import dev.skew.monitoring.repository.Release;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Which resources a VMAlert, VMAgent or VMAlertmanager selects ({@code k8stools/selectors.go}). */
@@ -106,43 +105,17 @@ final class Selection {
               place.says(
                   server + " has neither " + key + " nor selectAllByDefault, and so selects none"));
     }
-    LabelSelector selector = spec.part(key).map(LabelSelector::of).orElse(LabelSelector.ALL);
+    LabelSelector selector = LabelSelector.at(spec, key);
     Conclusion byLabels =
         Conclusion.of(
             selector.selects(deployment.overlays().labelsOf(resource.file())),
             Doubt.OUTSIDE_SETTINGS,
             spec.originAt(key).says("the " + key + " of " + server + " is " + selector));
-    Conclusion byNamespace =
-        spec.part(namespaceKey)
-            .map(LabelSelector::of)
-            .map(
-                each ->
-                    namespaces
-                        .select(each, resource)
-                        .because(
-                            List.of(
-                                spec.originAt(namespaceKey).says(namespaceKey + " is " + each))))
-            .orElseGet(
-                () ->
-                    sharesNamespace(
-                        server,
-                        resource,
-                        spec.originAt(key)
-                            .says(
-                                "with "
-                                    + key
-                                    + " but no "
-                                    + namespaceKey
-                                    + ", it selects only in its own namespace")));
-    return byLabels.and(byNamespace);
-  }
-
-  private Conclusion sharesNamespace(Manifest server, Manifest resource, Fact reason) {
-    Optional<String> own = deployment.overlays().namespaceOf(server);
-    Optional<String> other = deployment.overlays().namespaceOf(resource);
-    if (own.isEmpty() || other.isEmpty()) {
-      return Conclusion.yes(NamespaceLabels.IS_WHERE_SOUGHT);
-    }
-    return own.equals(other) ? Conclusion.YES : Conclusion.no(reason);
+    Fact confinement =
+        spec.originAt(key)
+            .says(
+                "with %s but no %s, it selects only in its own namespace"
+                    .formatted(key, namespaceKey));
+    return byLabels.and(namespaces.searches(server, namespaceKey, resource, confinement));
   }
 }

@@ -110,16 +110,9 @@ record Dependents(Wiring wiring) {
         target.address().stream()
             .flatMap(
                 address -> wiring.cluster().named(address.host().split("\\.", -1)[0]).stream());
-    List<Manifest> workloads =
-        Stream.concat(named, target.workload().stream())
-            .flatMap(each -> wiring.cluster().workloadsOf(each).stream())
-            .toList();
-    if (workloads.isEmpty()) {
-      return wiring.hosts().of(target);
-    }
-    Stream<Container> inPods =
-        wiring.containers().stream()
-            .filter(each -> each.workload().filter(workloads::contains).isPresent());
-    return Stream.concat(wiring.hosts().of(target).stream(), inPods).toList();
+    List<Manifest> objects = Stream.concat(named, target.workload().stream()).toList();
+    List<Container> inPods =
+        objects.isEmpty() ? List.of() : wiring.deployment().containersOf(objects);
+    return Stream.concat(wiring.hosts().of(target).stream(), inPods.stream()).toList();
   }
 }

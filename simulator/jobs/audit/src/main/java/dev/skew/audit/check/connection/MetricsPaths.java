@@ -114,7 +114,7 @@ record MetricsPaths(Wiring wiring) {
 
   private Optional<AuditFinding> checkPath(
       ScrapeConfig job, String path, List<ConfigFile> definitions) {
-    if (path.isEmpty() || Placeholders.areIn(path)) {
+    if (!Placeholders.isLiteral(path)) {
       return Optional.empty();
     }
     String plain = normalized(path);

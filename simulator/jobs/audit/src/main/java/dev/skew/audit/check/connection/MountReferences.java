@@ -207,8 +207,7 @@ record MountReferences(Wiring wiring) {
 
   /** A relative path starts at the directory of the configuration. */
   private static boolean isUnmounted(ConfigFile setting, List<Container> running) {
-    return !setting.text().isEmpty()
-        && !Placeholders.areIn(setting.text())
+    return Placeholders.isLiteral(setting.text())
         && running.stream()
             .noneMatch(
                 each -> {

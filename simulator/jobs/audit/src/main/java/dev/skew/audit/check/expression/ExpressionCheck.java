@@ -24,7 +24,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reports the findings of one check of the rule linter, at the rules that have them. */
-record ExpressionCheck(LintKind kind) implements Check {
+public record ExpressionCheck(LintKind kind) implements Check {
+  /** One for each check of the rule linter. */
+  public static final List<Check> ALL =
+      Stream.of(LintKind.values()).<Check>map(ExpressionCheck::new).toList();
+
   private static final Fact KEEPS_BUCKETS =
       Origin.ASSUMED.says(
           "a library's histogram has its default buckets unless the source code in these files sets others");

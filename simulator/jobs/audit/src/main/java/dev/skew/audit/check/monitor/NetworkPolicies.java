@@ -117,7 +117,7 @@ final class NetworkPolicies {
   }
 
   private static Answer selects(Manifest policy, Pod pod) {
-    return selectorAt(policy.file(), "spec", "podSelector").selects(pod.labels);
+    return LabelSelector.at(policy.file(), "spec", "podSelector").selects(pod.labels);
   }
 
   private static boolean mayHavePort(ConfigFile rule, String port) {
@@ -145,7 +145,7 @@ final class NetworkPolicies {
             .anyMatch(
                 each ->
                     mayHaveNamespace(each, pod, peer)
-                        && selectorAt(each, "podSelector").selects(peer.labels).isPossible());
+                        && LabelSelector.at(each, "podSelector").selects(peer.labels).isPossible());
   }
 
   /**
@@ -155,12 +155,8 @@ final class NetworkPolicies {
     if (entry.has("podSelector") && !entry.has("namespaceSelector")) {
       return peer.namespace.isEmpty() || peer.namespace.equals(pod.namespace);
     }
-    return selectorAt(entry, "namespaceSelector")
+    return LabelSelector.at(entry, "namespaceSelector")
         .selects(PartialLabels.ANY.with(NAMESPACE_NAME, peer.namespace))
         .isPossible();
-  }
-
-  private static LabelSelector selectorAt(ConfigFile holder, String... keys) {
-    return holder.part(keys).map(LabelSelector::of).orElse(LabelSelector.ALL);
   }
 }

@@ -28,7 +28,7 @@ record NoSeriesYetCheck(CheckInfo info) implements ServerCheck {
                   absence ->
                       info.note(
                               trace.alert().origin(),
-                              absence.reason(),
+                              absence.gap().reason(),
                               absence.gap().fixFor(isAbsence))
                           .affecting(List.of(trace.alert()))
                           .because(absence.evidence()))
