@@ -31,16 +31,6 @@ public record Audit(
     List<String> skipped,
     Optional<Baseline> baseline) {
 
-  public Audit(
-      List<AlertPath> alerts,
-      List<AuditFinding> findings,
-      List<Silences.Silenced> silenced,
-      List<Origin> servers,
-      List<Origin> routings,
-      List<String> skipped) {
-    this(alerts, findings, silenced, servers, routings, skipped, Optional.empty());
-  }
-
   public Audit since(Baseline earlier) {
     return new Audit(alerts, findings, silenced, servers, routings, skipped, Optional.of(earlier));
   }

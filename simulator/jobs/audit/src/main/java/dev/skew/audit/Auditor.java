@@ -111,6 +111,7 @@ public final class Auditor {
             .map(each -> each.file().origin())
             .distinct()
             .toList(),
-        wiring.repository().skipped());
+        wiring.repository().skipped(),
+        Optional.empty());
   }
 }

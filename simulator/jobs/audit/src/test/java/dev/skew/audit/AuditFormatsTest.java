@@ -16,6 +16,7 @@ import dev.skew.monitoring.evidence.Origin;
 import dev.skew.runs.document.MarkdownWriter;
 import dev.skew.runs.document.TerminalWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -130,7 +131,9 @@ class AuditFormatsTest {
     List<AuditFinding> findings = List.of(finding, finding, finding.affecting(List.of(alert)));
 
     JsonNode run =
-        sarif(new Audit(List.of(), findings, List.of(), List.of(), List.of(), List.of()));
+        sarif(
+            new Audit(
+                List.of(), findings, List.of(), List.of(), List.of(), List.of(), Optional.empty()));
 
     assertThat(run.findValuesAsText("uri"))
         .containsExactly("prometheus-server", "prometheus-server", "rules.yml");
@@ -147,7 +150,16 @@ class AuditFormatsTest {
             .map(each -> new AlertPath(alert, each, each, each, each, List.of()))
             .toList();
 
-    assertThat(markdown(new Audit(paths, List.of(), List.of(), List.of(), List.of(), List.of())))
+    assertThat(
+            markdown(
+                new Audit(
+                    paths,
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    List.of(),
+                    Optional.empty())))
         .containsSubsequence(
             "## Unknown answers",
             "  - alert: Down",

@@ -42,22 +42,18 @@ record MetadataAllowlist(Kind kind, List<Entry> entries, boolean isOpen) {
   record Entry(String resource, List<String> keys) {}
 
   static MetadataAllowlist of(Release stack, Kind kind) {
-    List<String> arguments = texts(stack, "extraArgs");
-    List<String> lists = new ArrayList<>(texts(stack, kind.chartKey));
+    ConfigFile values = stack.values();
+    List<String> arguments = values.textsOrPlaceholder(ExporterCharts.STATE_METRICS, "extraArgs");
+    List<String> lists =
+        new ArrayList<>(values.textsOrPlaceholder(ExporterCharts.STATE_METRICS, kind.chartKey));
     lists.addAll(Flags.valuesOf(kind.flag, arguments));
     boolean isOpen =
         stack.provenance().doubt().isPresent()
-            || stack.values().isFalse("kubeStateMetrics", "enabled")
+            || values.isFalse("kubeStateMetrics", "enabled")
             || arguments.stream().anyMatch(MetadataAllowlist::mayAllowMore)
             || !lists.stream().allMatch(MetadataAllowlist::isReadable);
     return new MetadataAllowlist(
         kind, lists.stream().flatMap(MetadataAllowlist::entriesIn).toList(), isOpen);
-  }
-
-  private static List<String> texts(Release stack, String key) {
-    return stack.values().itemsOrPlaceholder(ExporterCharts.STATE_METRICS, key).stream()
-        .map(ConfigFile::text)
-        .toList();
   }
 
   private static boolean mayAllowMore(String argument) {

@@ -5,13 +5,13 @@ import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.Container;
+import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.scrape.Address;
 import dev.skew.monitoring.scrape.MetricFamily;
 import dev.skew.monitoring.scrape.TargetPrograms;
 import dev.skew.monitoring.source.DefaultBuckets;
 import dev.skew.monitoring.source.MetricLibrary;
 import dev.skew.monitoring.source.SourceCode;
-import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.List;
 import java.util.Optional;
@@ -131,8 +131,7 @@ final class OwnMetrics {
     if (defined == null) {
       defined =
           wiring.units().stream()
-              .flatMap(each -> each.allRules().stream())
-              .flatMap(rule -> ExprTrees.walk(rule.expression(), VectorSelector.class))
+              .flatMap(RuleUnit::selectors)
               .map(VectorSelector::metric)
               .filter(code::names)
               .map(each -> MetricFamily.of(each).prefix())

@@ -7,8 +7,6 @@ import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.scrape.MetricFamily;
 import dev.skew.monitoring.scrape.ScrapeConfig;
-import dev.skew.observe.lint.ExprTrees;
-import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -60,8 +58,7 @@ final class RulePlaces {
     Map<MetricFamily, Set<String>> found = new HashMap<>();
     for (RuleUnit unit : wiring.units()) {
       String directory = FileNames.directory(unit.file().origin().source());
-      unit.allRules().stream()
-          .flatMap(rule -> ExprTrees.walk(rule.expression(), VectorSelector.class))
+      unit.selectors()
           .forEach(
               each ->
                   found

@@ -95,9 +95,8 @@ record StateMetrics(PrometheusServer server, Wiring wiring) {
     if (workloads.stream().anyMatch(each -> wiring.overlays().mayPatch(each, "args"))) {
       return List.of();
     }
-    return wiring.containers().stream()
+    return wiring.deployment().containersOf(List.of(object)).stream()
         .filter(each -> each.program().equals(PROGRAM))
-        .filter(each -> each.workload().filter(workloads::contains).isPresent())
         .map(
             each ->
                 new StateMetricsFlags(

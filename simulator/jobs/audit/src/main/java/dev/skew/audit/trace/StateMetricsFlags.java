@@ -67,23 +67,19 @@ record StateMetricsFlags(List<String> words, Origin origin, List<Fact> assumptio
 
   /** The flags that the chart passes. A key that Skew does not know can change the collectors. */
   static StateMetricsFlags ofChart(ConfigFile values, List<Fact> assumptions) {
-    List<String> words = new ArrayList<>(texts(values, "extraArgs"));
+    List<String> words = new ArrayList<>(values.textsOrPlaceholder("extraArgs"));
     if (values.entries().keySet().stream().noneMatch(key -> key.matches("collectors.+"))
         && values.has("collectors")) {
-      words.add(RESOURCES + "=" + String.join(",", texts(values, "collectors")));
+      words.add(RESOURCES + "=" + String.join(",", values.textsOrPlaceholder("collectors")));
     } else {
       words.add(
           RESOURCES
               + "="
               + String.join(",", KINDS.stream().map(StateMetricsFlags::plural).toList()));
     }
-    words.add(ALLOWLIST + "=" + String.join(",", texts(values, "metricAllowlist")));
-    words.add(DENYLIST + "=" + String.join(",", texts(values, "metricDenylist")));
+    words.add(ALLOWLIST + "=" + String.join(",", values.textsOrPlaceholder("metricAllowlist")));
+    words.add(DENYLIST + "=" + String.join(",", values.textsOrPlaceholder("metricDenylist")));
     return new StateMetricsFlags(words, values.origin(), assumptions);
-  }
-
-  private static List<String> texts(ConfigFile values, String key) {
-    return values.itemsOrPlaceholder(key).stream().map(ConfigFile::text).toList();
   }
 
   /** The resource from which it derives a metric; empty if that is not one of its own. */

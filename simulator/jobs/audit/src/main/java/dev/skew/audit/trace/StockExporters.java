@@ -153,9 +153,6 @@ public record StockExporters(PrometheusServer server, Wiring wiring) {
   /** Whether relabeling or another source can give series a label. */
   private boolean mayAdd(String label) {
     return !server.otherSources().isEmpty()
-        || server.jobs().stream()
-            .flatMap(job -> job.metricRelabeling().steps().stream())
-            .anyMatch(
-                step -> step.config().map(each -> each.targetLabel().equals(label)).orElse(true));
+        || server.jobs().stream().anyMatch(job -> job.metricRelabeling().mayWrite(label));
   }
 }

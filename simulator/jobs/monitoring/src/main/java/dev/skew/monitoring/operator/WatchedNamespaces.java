@@ -64,9 +64,6 @@ final class WatchedNamespaces {
   }
 
   private static List<String> listAt(Release release, String... keys) {
-    return release.stated(keys).stream()
-        .flatMap(list -> list.itemsOrPlaceholder().stream())
-        .map(ConfigFile::text)
-        .toList();
+    return release.stated(keys).map(ConfigFile::textsOrPlaceholder).orElse(List.of());
   }
 }

@@ -165,10 +165,7 @@ public final class AnsibleRoles {
     Optional<ConfigFile> stated = value(scope, RULE_FILES);
     Origin origin = stated.map(ConfigFile::origin).orElse(scope.originAt(JOBS));
     List<String> patterns =
-        new ArrayList<>(
-            stated
-                .map(list -> list.itemsOrPlaceholder().stream().map(ConfigFile::text).toList())
-                .orElse(DEFAULT_PATTERNS));
+        new ArrayList<>(stated.map(ConfigFile::textsOrPlaceholder).orElse(DEFAULT_PATTERNS));
     if (scopes.stream().anyMatch(AnsibleRoles::hasRules)) {
       patterns.add(RULE_FILE);
     }

@@ -138,6 +138,11 @@ public record ConfigFile(
     return root.itemsAt(keys).stream().map(YamlValue::textAt).toList();
   }
 
+  /** The texts of a list, or that of whatever stands in its place. */
+  public List<String> textsOrPlaceholder(String... keys) {
+    return itemsOrPlaceholder(keys).stream().map(ConfigFile::text).toList();
+  }
+
   public boolean has(String... keys) {
     return part(keys).isPresent();
   }

@@ -9,7 +9,6 @@ import dev.skew.setup.question.Weights;
 import dev.skew.world.plugin.Plugins;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -160,8 +159,7 @@ final class Pools {
 
   /** A copy of nested mappings in which the key at a path has a value. */
   private static Map<String, Object> with(Map<?, ?> tree, List<String> path, int value) {
-    Map<String, Object> copy = new LinkedHashMap<>();
-    tree.forEach((key, each) -> copy.put(key.toString(), each));
+    Map<String, Object> copy = ProfileFile.map(tree);
     Map<?, ?> inner = copy.get(path.get(0)) instanceof Map<?, ?> map ? map : Map.of();
     copy.put(
         path.get(0), path.size() == 1 ? value : with(inner, path.subList(1, path.size()), value));

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** What redis_exporter shows of the use of a server. */
-public final class RedisUsage {
+public record RedisUsage(Program exporter) {
 
   static final String COMMANDS = "redis_commands_total";
   private static final String HITS = "redis_keyspace_hits_total";
@@ -27,12 +27,6 @@ public final class RedisUsage {
 
   /** The keys that expire, and how long they live. */
   public record Expiry(double keys, double ttlSeconds) {}
-
-  private final Program exporter;
-
-  public RedisUsage(Program exporter) {
-    this.exporter = exporter;
-  }
 
   /** The hit ratio of the lookups of all commands, including those of a job library. */
   public Optional<Double> hitRatio() {

@@ -1,13 +1,11 @@
 package dev.skew.setup.project;
 
+import dev.skew.audit.change.WorkTree;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.kernel.text.YamlText;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 /** The GitHub Actions workflow of a project. */
 public final class Workflow {
@@ -62,11 +60,6 @@ public final class Workflow {
 
   /** The path of a directory below the root of its Git repository; empty if it is in none. */
   private static String inRepository(Path directory) {
-    Path own = directory.toAbsolutePath().normalize();
-    return Stream.iterate(own, Objects::nonNull, Path::getParent)
-        .filter(each -> Files.exists(each.resolve(".git")))
-        .findFirst()
-        .map(root -> root.relativize(own).toString().replace('\\', '/'))
-        .orElse("");
+    return WorkTree.around(directory).map(tree -> tree.pathOf(directory.toString())).orElse("");
   }
 }

@@ -70,10 +70,7 @@ final class AuditedServer implements ServerFacts {
 
   /** Federated series have no type, so Prometheus does not recognize their buckets. */
   private static boolean mayKeepIntegerBounds(ScrapeConfig job) {
-    return job.path().endsWith("/federate")
-        || job.metricRelabeling().steps().stream()
-            .anyMatch(
-                step -> step.config().map(each -> each.targetLabel().equals("le")).orElse(true));
+    return job.path().endsWith("/federate") || job.metricRelabeling().mayWrite("le");
   }
 
   private static boolean queriesVictoriaMetrics(PrometheusServer server) {
