@@ -5,6 +5,7 @@ import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 import dev.skew.kernel.Checks;
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.exporter.InHouseExporter;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.telemetry.Exporter;
@@ -36,6 +37,7 @@ import dev.skew.system.etcd.etcdctl.SnapshotFile;
 import dev.skew.system.etcd.server.Bootstrap;
 import dev.skew.system.etcd.server.Certificates;
 import dev.skew.system.etcd.server.EtcdExporter;
+import dev.skew.system.etcd.server.EtcdLogged;
 import dev.skew.system.etcd.server.EtcdServer;
 import dev.skew.system.etcd.server.EtcdSoftware;
 import dev.skew.system.etcd.server.RaftWal;
@@ -48,8 +50,11 @@ import dev.skew.world.check.WriteLedger;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.network.Channel;
 import dev.skew.world.network.StreamSettings;
+import dev.skew.world.node.MachineChanged;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.raft.Configuration;
+import dev.skew.world.raft.RaftNotice;
+import dev.skew.world.raft.Role;
 import dev.skew.world.raft.Snapshot;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Endpoints;
@@ -113,7 +118,12 @@ final class EtcdDeployment extends Deployment
     cluster
         .network()
         .configure(Channel.RAFT_PIPELINE, StreamSettings.raftPipeline(settings.election()));
-    leadership = LeadershipTracker.follow(cluster);
+    leadership = new Leadership(Leadership.Kind.ELECTED, cluster.queue(), cluster.trace());
+    cluster
+        .trace()
+        .listen(
+            (atNanos, event) -> reportLeadership(event),
+            List.of(EtcdLogged.class, MachineChanged.class));
     sides.listenTo(cluster.trace());
     cluster.trace().on(VoteEvent.class, this::onVote);
   }
@@ -445,6 +455,19 @@ final class EtcdDeployment extends Deployment
       cluster.lies().onAccused(atNanos, accused.proof().voter());
     } else if (event instanceof VoteEvent.Expelled expelled) {
       cluster.lies().onQuarantined(atNanos, expelled.peer());
+    }
+  }
+
+  /** Reports from the trace which members consider themselves the leader. */
+  private void reportLeadership(TraceEvent event) {
+    if (event instanceof EtcdLogged logged
+        && logged.notice() instanceof RaftNotice.RoleChanged changed) {
+      leadership.report(logged.node(), changed.to() == Role.LEADER);
+      if (changed.to() == Role.LEADER) {
+        leadership.reportTakeover();
+      }
+    } else if (event instanceof MachineChanged changed && changed.status().equals("down")) {
+      leadership.report(changed.node(), false);
     }
   }
 }

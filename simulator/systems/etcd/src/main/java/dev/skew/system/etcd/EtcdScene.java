@@ -1,6 +1,7 @@
 package dev.skew.system.etcd;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.dashboard.Unit;
 import dev.skew.rehearse.scene.Chronicle;
 import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.scene.Mechanism;
@@ -26,7 +27,16 @@ interface EtcdScene extends SceneSource {
 
   @Override
   default List<KeyChart> keyCharts() {
-    return EtcdCharts.ALL;
+    return List.of(
+        new KeyChart("Members with a leader", Unit.COUNT, "sum(etcd_server_has_leader)"),
+        new KeyChart(
+            "Commits",
+            Unit.PER_SECOND,
+            "clamp_min(max(deriv(etcd_server_proposals_committed_total[1m])), 0)"),
+        new KeyChart(
+            "Leader changes in 5 minutes",
+            Unit.COUNT,
+            "round(max(increase(etcd_server_leader_changes_seen_total[5m])))"));
   }
 
   @Override

@@ -54,13 +54,7 @@ final class QuorumReachability implements TraceListener {
 
   @Override
   public void onTraceEvent(long atNanos, TraceEvent event) {
-    if (event instanceof NetworkEvent.PartitionStarted
-        || event instanceof NetworkEvent.PartitionHealed
-        || event instanceof MachineChanged) {
-      for (NodeId node : group) {
-        update(atNanos, node);
-      }
-    }
+    group.forEach(node -> update(atNanos, node));
   }
 
   private void update(long atNanos, NodeId node) {

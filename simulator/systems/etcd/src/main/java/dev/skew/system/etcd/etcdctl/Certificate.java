@@ -5,11 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.skew.kernel.SimTime;
 import dev.skew.system.etcd.server.Certificates;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -64,11 +60,5 @@ record Certificate(String subject, long notBeforeNanos, long notAfterNanos) {
     return "-----BEGIN CERTIFICATE-----\n"
         + KeyPrinter.base64(fields)
         + "\n-----END CERTIFICATE-----\n";
-  }
-
-  static String date(long nanos, String pattern) {
-    return DateTimeFormatter.ofPattern(pattern, Locale.US)
-        .withZone(ZoneOffset.UTC)
-        .format(Instant.EPOCH.plusNanos(nanos));
   }
 }

@@ -7,6 +7,7 @@ import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Columns;
+import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.Tool;
 import dev.skew.rehearse.shell.Turn;
@@ -112,6 +113,6 @@ record Kubeadm(EtcdCluster cluster) implements Tool {
   }
 
   private static String date(long nanos) {
-    return Certificate.date(nanos, "MMM dd, yyyy HH:mm 'UTC'");
+    return Dates.format(nanos, "%b %d, %Y %R UTC");
   }
 }

@@ -6,6 +6,7 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Call;
+import dev.skew.rehearse.shell.Dates;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
@@ -185,6 +186,6 @@ record Openssl(EtcdCluster cluster, VirtualFiles files) implements Tool {
   }
 
   private static String date(long nanos) {
-    return Certificate.date(nanos, "MMM ppd HH:mm:ss yyyy 'GMT'");
+    return Dates.format(nanos, "%b %e %T %Y GMT");
   }
 }

@@ -32,17 +32,6 @@ final class EtcdRequests {
   private static final String DROPPED = "raft proposal dropped";
   private static final String STOPPED = "etcdserver: server stopped";
 
-  private enum Timer {
-    REQUESTS,
-    READ_LOOP
-  }
-
-  /** A read round was not confirmed within the request timeout. */
-  private record RoundTimeout(long round) {}
-
-  /** The response to a write, in transit from the apply queue to the client's goroutine. */
-  private record PendingResponse(NodeId client, long request, KvStore.Applied result) {}
-
   /** A reader that waits for a round. */
   private record Reader(NodeId client, long request, Function<KvStore, KvStore.Applied> query) {}
 
@@ -243,34 +232,21 @@ final class EtcdRequests {
     if (!readers.isEmpty()) {
       counters.readIndexesFailed++;
     }
-    for (Reader reader : readers) {
-      fail(reader.client(), reader.request(), Outcome.UNKNOWN, LEADER_CHANGED);
-    }
-    beginRound();
+    abortRound(readers, LEADER_CHANGED);
   }
 
-  void onTimer(Object token) {
-    if (token == Timer.REQUESTS) {
-      requestTimerSet = false;
-      pending.expire(context.nowNanos());
-      armRequestTimer();
-    } else if (token == Timer.READ_LOOP) {
-      readLoopWoken = false;
-      beginRoundNow();
-    } else if (token instanceof RoundTimeout timeout) {
-      List<Reader> readers = reads.takeTimedOut(timeout.round());
-      if (!readers.isEmpty()) {
-        counters.readIndexesSlow++;
-      }
-      for (Reader reader : readers) {
-        fail(reader.client(), reader.request(), Outcome.UNKNOWN, TIMED_OUT);
-      }
-      beginRound();
-    } else if (token instanceof PendingResponse response) {
-      pendingResponses--;
-      check(pendingResponses >= 0, "%d responses are pending", pendingResponses);
-      calls.respond(response.client(), response.request(), response.result());
+  /** Fails a read round that was not confirmed within the request timeout. */
+  private void onRoundTimeout(long round) {
+    List<Reader> readers = reads.takeTimedOut(round);
+    if (!readers.isEmpty()) {
+      counters.readIndexesSlow++;
     }
+    abortRound(readers, TIMED_OUT);
+  }
+
+  private void abortRound(List<Reader> readers, String error) {
+    readers.forEach(reader -> fail(reader.client(), reader.request(), Outcome.UNKNOWN, error));
+    beginRound();
   }
 
   void read(
@@ -300,8 +276,13 @@ final class EtcdRequests {
       beginRoundNow();
     } else if (reads.canBegin() && !readLoopWoken) {
       readLoopWoken = true;
-      context.setTimer(settings.handoffNanos(), Timer.READ_LOOP);
+      server.after(settings.handoffNanos(), this::runReadLoop);
     }
+  }
+
+  private void runReadLoop() {
+    readLoopWoken = false;
+    beginRoundNow();
   }
 
   private void beginRoundNow() {
@@ -310,7 +291,7 @@ final class EtcdRequests {
     }
     context.cancelTimer(roundTimer);
     long round = reads.begin(newId());
-    roundTimer = context.setTimer(settings.requestTimeoutNanos(), new RoundTimeout(round));
+    roundTimer = server.after(settings.requestTimeoutNanos(), () -> onRoundTimeout(round));
     server.step(new RaftInput.ReadIndex(round));
   }
 
@@ -349,8 +330,14 @@ final class EtcdRequests {
     long dueNanos = pending.nextDeadlineNanos();
     if (!requestTimerSet && dueNanos != Long.MAX_VALUE) {
       requestTimerSet = true;
-      context.setTimerAt(dueNanos, Timer.REQUESTS);
+      context.setTimerAt(dueNanos, (Runnable) this::expireRequests);
     }
+  }
+
+  private void expireRequests() {
+    requestTimerSet = false;
+    pending.expire(context.nowNanos());
+    armRequestTimer();
   }
 
   /** The number of pending proposals that have been submitted to Raft. */
@@ -393,8 +380,15 @@ final class EtcdRequests {
         calls.respond(client, request, result);
       } else {
         pendingResponses++;
-        context.setTimer(settings.handoffNanos(), new PendingResponse(client, request, result));
+        server.after(settings.handoffNanos(), () -> handOver(result));
       }
+    }
+
+    /** Passes the result from the apply queue to the client's goroutine. */
+    private void handOver(KvStore.Applied result) {
+      pendingResponses--;
+      check(pendingResponses >= 0, "%d responses are pending", pendingResponses);
+      calls.respond(client, request, result);
     }
 
     /** A proposal that never left the queue has definitely failed, and gets a different error. */

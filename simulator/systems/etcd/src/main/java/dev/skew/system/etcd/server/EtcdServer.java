@@ -27,10 +27,6 @@ import org.jspecify.annotations.Nullable;
 /** An etcd member: routes messages and timers to its parts ({@code etcdserver/server.go}). */
 public final class EtcdServer implements NodeProcess {
 
-  private enum Timer {
-    TICK
-  }
-
   public static final String REMOVED = "the member has been permanently removed from the cluster";
 
   /** The resident memory of an idle member. */
@@ -181,16 +177,7 @@ public final class EtcdServer implements NodeProcess {
 
   @Override
   public void onTimer(Object token) {
-    if (token == Timer.TICK) {
-      armTick();
-      onTick();
-    } else if (token == FirstElection.PeerCheck.DUE) {
-      firstElection.checkPeers();
-    } else if (token instanceof Runnable due) {
-      due.run();
-    } else {
-      requests.onTimer(token);
-    }
+    ((Runnable) token).run();
     continueShutdown();
   }
 
@@ -377,8 +364,8 @@ public final class EtcdServer implements NodeProcess {
   }
 
   /** Runs a task after a time on the member's own clock. */
-  void after(long nanos, Runnable task) {
-    context.setTimer(nanos, task);
+  long after(long nanos, Runnable task) {
+    return context.setTimer(nanos, task);
   }
 
   void log(ServerEvent.Kind kind, long value) {
@@ -424,10 +411,11 @@ public final class EtcdServer implements NodeProcess {
     long nowNanos = monotonicNanos();
     long missedTicks = Math.max(0, nowNanos - nextTickNanos) / settings.tickNanos();
     nextTickNanos += (missedTicks + 1) * settings.tickNanos();
-    context.setTimer(nextTickNanos - nowNanos, Timer.TICK);
+    after(nextTickNanos - nowNanos, this::onTick);
   }
 
   private void onTick() {
+    armTick();
     ticks++;
     step(RaftInput.Tick.INSTANCE);
     doubleVotes.onTick();

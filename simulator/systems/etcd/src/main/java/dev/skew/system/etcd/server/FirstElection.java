@@ -11,11 +11,6 @@ import dev.skew.world.raft.RaftInput;
  */
 final class FirstElection {
 
-  /** The timer for checking whether peers are connected. */
-  enum PeerCheck {
-    DUE
-  }
-
   private static final long INTERVAL_NANOS = 50 * SimTime.MILLISECOND;
   private static final int MAX_CHECKS = 100;
 
@@ -34,15 +29,15 @@ final class FirstElection {
     if (server.state().configuration().members().size() == 1) {
       advanceTicks(electionTicks - 1);
     } else {
-      context.setTimer(INTERVAL_NANOS, PeerCheck.DUE);
+      server.after(INTERVAL_NANOS, this::checkPeers);
     }
   }
 
-  void checkPeers() {
+  private void checkPeers() {
     if (context.connectedPeers().size() > 1) {
       advanceTicks(electionTicks - 2);
     } else if (++checks < MAX_CHECKS) {
-      context.setTimer(INTERVAL_NANOS, PeerCheck.DUE);
+      server.after(INTERVAL_NANOS, this::checkPeers);
     }
   }
 
