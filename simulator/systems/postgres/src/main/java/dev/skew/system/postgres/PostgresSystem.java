@@ -1,9 +1,10 @@
 package dev.skew.system.postgres;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.dashboard.Unit;
 import dev.skew.observe.log.LogLine;
+import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.incident.metrics.AnalysisSpec;
-import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.lever.LeverProvider;
 import dev.skew.rehearse.lever.LeverSource;
 import dev.skew.rehearse.scenario.Model;
@@ -189,14 +190,37 @@ public final class PostgresSystem
     return Stream.concat(PsqlTools.all().stream(), Stream.of(PATRONICTL, PG_CTL)).toList();
   }
 
+  /**
+   * Only one product counts as servers. The others run on their hosts, or in front of them. Their
+   * titles are those of {@code products.txt}.
+   */
   @Override
-  public InitSupport.Servers servers(Map<String, Integer> instances) {
-    return PostgresDraft.servers(instances);
+  public Servers servers(Map<String, Integer> instances) {
+    boolean hasPatroni = instances.containsKey("Patroni");
+    Map<String, Object> settings =
+        Entries.of(
+            "patroni",
+            Entries.of("enabled", hasPatroni),
+            "pgbouncer",
+            instances.containsKey("PgBouncer") ? Entries.of("enabled", true) : null);
+    return new Servers(
+        instances.getOrDefault(hasPatroni ? "Patroni" : "PostgreSQL", 1),
+        hasPatroni ? Map.of(PostgresSettings.dcsRole(), 3) : Map.of(),
+        Entries.of(PostgresSettings.ROLE, settings));
   }
 
   @Override
-  public Optional<InitSupport.ConnectionLimit> connectionLimit(Map<String, Integer> instances) {
-    return Optional.of(PostgresDraft.connectionLimit(instances));
+  public Optional<ConnectionLimit> connectionLimit(Map<String, Integer> instances) {
+    return Optional.of(
+        instances.containsKey("PgBouncer")
+            ? new ConnectionLimit(
+                "max_client_conn",
+                100,
+                List.of(PostgresSettings.ROLE, "pgbouncer", "maxClientConn"))
+            : new ConnectionLimit(
+                "max_connections",
+                100,
+                List.of(PostgresSettings.ROLE, "parameters", "max_connections")));
   }
 
   @Override
@@ -223,7 +247,11 @@ public final class PostgresSystem
 
   @Override
   public List<KeyChart> keyCharts() {
-    return PostgresCharts.ALL;
+    return List.of(
+        new KeyChart("Commits", Unit.PER_SECOND, "sum(rate(pg_stat_database_xact_commit[1m]))"),
+        new KeyChart(
+            "Replication lag", Unit.SECONDS, "max by (instance) (pg_replication_lag_seconds)"),
+        new KeyChart("Connections", Unit.COUNT, "sum by (instance) (pg_stat_activity_count)"));
   }
 
   @Override

@@ -8,22 +8,12 @@ import dev.skew.world.node.MachineChanged;
 import dev.skew.world.topology.NodeId;
 
 /** Tells a ledger when a server begins to run as the primary, and when data is replaced. */
-final class PostgresLedgerFeed {
-
-  private final Servers servers;
-  private final Cluster cluster;
-  private final WriteLedger ledger;
-  private final PrimaryWatch primary;
-
-  private PostgresLedgerFeed(Servers servers, Cluster cluster, WriteLedger ledger) {
-    this.servers = servers;
-    this.cluster = cluster;
-    this.ledger = ledger;
-    this.primary = new PrimaryWatch(ledger, servers.newest());
-  }
+record PostgresLedgerFeed(
+    Servers servers, Cluster cluster, WriteLedger ledger, PrimaryWatch primary) {
 
   static void start(PostgresDeployment postgres, Cluster cluster, WriteLedger ledger) {
-    PostgresLedgerFeed feed = new PostgresLedgerFeed(postgres.servers(), cluster, ledger);
+    PrimaryWatch primary = new PrimaryWatch(ledger, postgres.servers().newest());
+    var feed = new PostgresLedgerFeed(postgres.servers(), cluster, ledger, primary);
     cluster.observe(postgres.members(), host -> feed.followPrimary());
     cluster.trace().on(MachineChanged.class, (atNanos, changed) -> feed.followPrimary());
     for (NodeId member : postgres.members()) {

@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
 public final class Postgres {
 
   public static final String VERSION = "15.18";
+
+  /** {@link #VERSION} as in {@code server_version_num}. */
+  public static final int VERSION_NUMBER = 150_018;
+
   public static final int PORT = 5432;
 
   /** The start of the message that a promotion logs. */

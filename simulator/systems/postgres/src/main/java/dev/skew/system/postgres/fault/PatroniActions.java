@@ -14,6 +14,7 @@ import dev.skew.system.postgres.patroni.Operations;
 import dev.skew.system.postgres.patroni.Patroni;
 import dev.skew.system.postgres.server.DatabaseHost;
 import dev.skew.system.postgres.server.PostgresSettings;
+import dev.skew.system.postgres.server.PostgresSoftware;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.NodeSelector;
@@ -35,11 +36,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The declarations of {@code chaos patroni}. Each is a request to the REST API of a member. */
+/**
+ * The declarations of the actions that need Patroni. Most are requests to the REST API of a member.
+ * {@code pg_ctl stop} records {@code chaos postgres stop}, and deleting a data directory records
+ * {@code chaos patroni wipe}.
+ */
 final class PatroniActions {
 
   private static final String GROUP = "patroni";
 
+  private static final Flag<Boolean> IMMEDIATE =
+      Flag.toggle("immediate", "skip the clean shutdown, so that the next start needs recovery");
   private static final Flag<String> CANDIDATE = Flag.name("candidate", "member to promote");
   private static final Flag<String> REQUIRED_CANDIDATE = CANDIDATE.withDefault(null);
   private static final Flag<Map<String, String>> SET =
@@ -59,6 +66,17 @@ final class PatroniActions {
 
   static final List<FaultType<?>> ALL =
       List.of(
+          withPatroni(
+                  PostgresCommands.onPrimary("postgres", "stop", PostgresAction.Stop.class)
+                      .atOnce()
+                      .with(IMMEDIATE, PostgresAction.Stop::isImmediate)
+                      .make(
+                          "stop PostgreSQL, but not Patroni, which may start it again",
+                          args -> new PostgresAction.Stop(args.get(IMMEDIATE)))
+                      .phrase("stop PostgreSQL[{immediate} at once], but not Patroni"),
+                  PostgresCommands::refuseUnlessRunning)
+              .answered()
+              .apply(PatroniActions::stop),
           toAnyMember(
                   anyMember("switchover", Switchover.class)
                       .with(CANDIDATE, Switchover::candidate)
@@ -97,7 +115,14 @@ final class PatroniActions {
                   .atOnce()
                   .make("replace the data of a standby with a base backup", args -> new Reinit()),
               (action, api, response) -> api.reinitialize(response)),
-          DataActions.WIPE);
+          withPatroni(
+                  FaultType.of(GROUP, "wipe", PostgresAction.Wipe.class)
+                      .atOnce()
+                      .make(
+                          "delete the data of stopped members, which take a base backup when they start",
+                          args -> new PostgresAction.Wipe()),
+                  PatroniActions::refuseUnlessStopped)
+              .apply(PatroniActions::wipe));
 
   private PatroniActions() {}
 
@@ -119,9 +144,7 @@ final class PatroniActions {
 
   private static <F extends Fault> FaultType<F> declare(
       FaultType<F> type, Function<ActiveFault<F>, List<NodeId>> members, Request<F> request) {
-    return type.select(PostgresCommands::select)
-        .requiring(PatroniActions::lacksPatroni)
-        .refuse(PatroniActions::refuse)
+    return withPatroni(type, PatroniActions::refuseUnlessResponding)
         .answered()
         .apply(
             active -> {
@@ -141,7 +164,39 @@ final class PatroniActions {
             });
   }
 
-  static Optional<Reason> lacksPatroni(Fault fault, List<NodeId> nodes, Choices choices) {
+  private static void stop(ActiveFault<PostgresAction.Stop> active) {
+    PostgresCommands.request(
+        active,
+        active.nodes(),
+        (host, response) -> {
+          Runnable answer = () -> response.send(/* isDone= */ true, "server stopped");
+          if (active.fault().isImmediate()) {
+            host.control().stopImmediately();
+            answer.run();
+          } else {
+            host.control().stop(answer);
+          }
+        });
+  }
+
+  private static void wipe(ActiveFault<?> active) {
+    active.nodes().stream()
+        .map(active.get(Cluster.class)::software)
+        .forEach(each -> ((PostgresSoftware) each).installation().erase());
+  }
+
+  static <F extends Fault> FaultType<F> withPatroni(
+      FaultType<F> type, Function<ActiveFault<?>, Optional<Reason>> refusal) {
+    return type.select(PostgresCommands::select)
+        .requiring(PatroniActions::lacksPatroni)
+        .refuse(
+            active ->
+                active.get(PostgresDeployment.class).dcs().isEmpty()
+                    ? Optional.of(PostgresReason.PATRONI_NOT_INSTALLED.with())
+                    : refusal.apply(active));
+  }
+
+  private static Optional<Reason> lacksPatroni(Fault fault, List<NodeId> nodes, Choices choices) {
     return choices
         .scope()
         .find(PostgresSettings.class)
@@ -149,10 +204,14 @@ final class PatroniActions {
         .map(settings -> PostgresReason.PATRONI_NOT_INSTALLED.with());
   }
 
-  static Optional<Reason> refuse(ActiveFault<?> active) {
-    if (active.get(PostgresDeployment.class).dcs().isEmpty()) {
-      return Optional.of(PostgresReason.PATRONI_NOT_INSTALLED.with());
-    }
+  private static Optional<Reason> refuseUnlessStopped(ActiveFault<?> active) {
+    return active.nodes().stream()
+        .filter(active.targets()::isUp)
+        .findFirst()
+        .map(PostgresReason.PATRONI_STILL_RUNNING::with);
+  }
+
+  static Optional<Reason> refuseUnlessResponding(ActiveFault<?> active) {
     return responding(active).findAny().isEmpty()
         ? Optional.of(PostgresReason.PATRONI_NOT_RUNNING.with())
         : Optional.empty();

@@ -1,6 +1,5 @@
 package dev.skew.system.postgres.fault;
 
-import dev.skew.system.postgres.cluster.PostgresDeployment;
 import dev.skew.system.postgres.fault.PostgresAction.PausePooler;
 import dev.skew.system.postgres.fault.PostgresAction.ReconnectPooler;
 import dev.skew.system.postgres.fault.PostgresAction.ResumePooler;
@@ -72,16 +71,7 @@ final class PoolerActions {
                     .map(node -> PostgresReason.PGBOUNCER_NOT_RUNNING.with(node.name())))
         .apply(
             active ->
-                active
-                    .nodes()
-                    .forEach(
-                        node ->
-                            active
-                                .get(PostgresDeployment.class)
-                                .runOn(
-                                    node,
-                                    host ->
-                                        work.accept(
-                                            active.fault(), host.pgbouncer().orElseThrow()))));
+                PostgresCommands.onHosts(
+                    active, host -> work.accept(active.fault(), host.pgbouncer().orElseThrow())));
   }
 }

@@ -51,7 +51,6 @@ public final class PostgresCommands {
             JobFaults.ALL,
             StateFaults.ALL,
             SqlActions.ALL,
-            ServerActions.ALL,
             PatroniActions.ALL,
             PoolerActions.ALL)
         .flatMap(List::stream)

@@ -21,13 +21,12 @@ public final class ProcessFaults {
 
   static final List<FaultType<?>> ALL =
       List.of(
-          fault("freeze-patroni", FreezePatroni.class)
-              .make(
-                  "stop Patroni with SIGSTOP, while PostgreSQL keeps running",
-                  args -> new FreezePatroni())
-              .select(PostgresCommands::select)
-              .requiring(PatroniActions::lacksPatroni)
-              .refuse(PatroniActions::refuse)
+          PatroniActions.withPatroni(
+                  fault("freeze-patroni", FreezePatroni.class)
+                      .make(
+                          "stop Patroni with SIGSTOP, while PostgreSQL keeps running",
+                          args -> new FreezePatroni()),
+                  PatroniActions::refuseUnlessResponding)
               .reconcile(ProcessFaults::updateFrozen)
               .search(searchOnPrimary("frozen Patroni", "")),
           fault("kill-postmaster", KillPostmaster.class)

@@ -83,13 +83,7 @@ final class SqlActions {
       PostgresCommands.text("name", null, "identifier from pg_prepared_xacts");
   private static final Flag<Role> ROLE = Flag.choice("name", Role.values(), null, "role");
   private static final Flag<Optional<Role>> USER =
-      new Flag<>(
-          "user",
-          ROLE.value(),
-          ROLE.read().andThen(Optional::of),
-          role -> role.map(Role::label).orElse(""),
-          Optional.empty(),
-          "all sessions of a role");
+      Flag.choice("user", Role.values(), null, "all sessions of a role").optional();
   private static final Flag<Integer> CONNECTIONS =
       Flag.count("connections", -1, "connection limit; -1 for none");
   private static final Flag<Boolean> NO_LOGIN = Flag.toggle("no-login", "refuse new connections");

@@ -72,10 +72,6 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
   }
 
   private static Query<Status, Status> common(Function<Patroni, String> version) {
-    double serverVersion =
-        Stream.of(Postgres.VERSION.split("\\.", -1))
-            .mapToInt(Integer::parseInt)
-            .reduce(0, (high, low) -> 10_000 * high + low);
     return positions()
         .gauge(
             "version",
@@ -84,7 +80,7 @@ record PatroniExporter(String version, boolean isNamed, Query<Status, Status> qu
         .gauge(
             "postgres_server_version",
             "Version of the server; 0 unless it runs.",
-            status -> status.server().isPresent() ? serverVersion : 0)
+            status -> status.server().isPresent() ? Postgres.VERSION_NUMBER : 0)
         .flag(
             "postgres_running",
             "Whether the server runs.",

@@ -41,11 +41,6 @@ public final class ClusterState {
     }
 
     /** 0 if it is unknown. */
-    public int timeline() {
-      return data.path("timeline").asInt();
-    }
-
-    /** 0 if it is unknown. */
     public long lsn() {
       return data.path("xlog_location").asLong();
     }
@@ -101,11 +96,6 @@ public final class ClusterState {
         : Optional.empty();
   }
 
-  /** The system identifier; empty before the first leader has written it. */
-  public String initialize() {
-    return entry(INITIALIZE).value();
-  }
-
   /** The position that the leader last published; 0 if it is unknown. */
   public long leaderLsn() {
     return json(STATUS).path("optime").asLong();
@@ -155,7 +145,8 @@ public final class ClusterState {
     return parsed.computeIfAbsent(key, absent -> parse(entry(key).value()));
   }
 
-  private static JsonNode parse(String text) {
+  /** A missing node if the text is not valid JSON. */
+  public static JsonNode parse(String text) {
     try {
       return JsonText.mapper().readTree(text);
     } catch (JsonProcessingException e) {

@@ -51,7 +51,7 @@ record Settings(Session session) {
       values.put(ConnectionString.pair(line, " ")[0], ConnectionString.pair(line, " ")[1]);
     }
     values.put("server_version", Postgres.VERSION);
-    values.put("server_version_num", Postgres.VERSION.replace(".", "00"));
+    values.put("server_version_num", Integer.toString(Postgres.VERSION_NUMBER));
     values.put("data_directory", DataDirectory.PATH);
     values.put("in_hot_standby", server.isInRecovery() ? "on" : "off");
     values.put("transaction_read_only", Connection.isReadOnly(server) ? "on" : "off");

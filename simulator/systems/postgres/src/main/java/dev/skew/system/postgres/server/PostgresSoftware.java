@@ -44,10 +44,6 @@ public final class PostgresSoftware implements ServerSoftware {
     return installation;
   }
 
-  public boolean hasPatroni() {
-    return patroni != null;
-  }
-
   @Override
   public ProcessLibrary library() {
     return patroni == null ? ProcessLibrary.NONE : patroni.port();

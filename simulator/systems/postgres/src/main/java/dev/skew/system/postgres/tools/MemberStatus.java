@@ -62,7 +62,7 @@ record MemberStatus(Site site, NodeId node, Patroni patroni) {
     }
     json.put("postmaster_start_time", timestamp(server.startedNanos()));
     json.put("role", server.isInRecovery() ? "replica" : "master");
-    json.put("server_version", versionNumber());
+    json.put("server_version", Postgres.VERSION_NUMBER);
     json.put("xlog", xlog);
     json.put("sync_standby", isSynchronous());
     json.put("timeline", server.data().wal().timeline().id());
@@ -159,11 +159,6 @@ record MemberStatus(Site site, NodeId node, Patroni patroni) {
   private boolean isSynchronous() {
     return patroni.config().isSynchronous()
         && patroni.cluster().syncStandbys().contains(node.name());
-  }
-
-  private static int versionNumber() {
-    String[] parts = Postgres.VERSION.split("\\.", 2);
-    return Integer.parseInt(parts[0]) * 10_000 + Integer.parseInt(parts[1]);
   }
 
   private static String timestamp(long wallNanos) {

@@ -1,8 +1,6 @@
 package dev.skew.system.postgres.tools;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.HttpService.Response;
 import dev.skew.rehearse.shell.Turn;
@@ -30,7 +28,7 @@ record PatroniChanges(MemberStatus member, Function<Optional<Response>, Turn> th
     String route = method + " " + path;
     if (route.matches("PATCH /config|POST /(switchover|failover|restart|reinitialize)")) {
       boolean isOptional = path.startsWith("/re");
-      JsonNode request = parse(body.isEmpty() ? "{}" : body);
+      JsonNode request = ClusterState.parse(body.isEmpty() ? "{}" : body);
       if (!request.isObject() || (request.isEmpty() && !isOptional)) {
         return send(
             body.isEmpty()
@@ -165,13 +163,5 @@ record PatroniChanges(MemberStatus member, Function<Optional<Response>, Turn> th
 
   private Turn send(Response response) {
     return then.apply(Optional.of(response));
-  }
-
-  private static JsonNode parse(String body) {
-    try {
-      return JsonText.mapper().readTree(body);
-    } catch (JsonProcessingException e) {
-      return JsonText.mapper().missingNode();
-    }
   }
 }
