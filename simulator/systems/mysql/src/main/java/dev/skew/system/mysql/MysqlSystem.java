@@ -2,6 +2,7 @@ package dev.skew.system.mysql;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.text.BundledText;
+import dev.skew.observe.dashboard.Unit;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
@@ -297,7 +298,14 @@ public final class MysqlSystem
 
   @Override
   public List<KeyChart> keyCharts() {
-    return MysqlCharts.ALL;
+    return List.of(
+        new KeyChart("Writable servers", Unit.COUNT, "sum(1 - mysql_global_variables_read_only)"),
+        new KeyChart(
+            "Replication lag",
+            Unit.SECONDS,
+            "max by (instance) (mysql_slave_status_seconds_behind_master"
+                + " or mysql_slave_status_seconds_behind_source)"),
+        new KeyChart("Queries", Unit.PER_SECOND, "sum(rate(mysql_global_status_queries[1m]))"));
   }
 
   @Override

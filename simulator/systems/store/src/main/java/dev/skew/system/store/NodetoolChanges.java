@@ -193,9 +193,9 @@ record NodetoolChanges(NodetoolSession session) {
   }
 
   private String stamped(String line) {
-    String time =
-        Dates.iso(session.hosts().premises().dateNanos(session.id()) / SimTime.MILLISECOND);
-    return "[" + time.replace('T', ' ').replace('.', ',').replace("Z", "") + "] " + line + "\n";
+    return Dates.format(session.hosts().premises().dateNanos(session.id()), "[%F %T,%3N] ")
+        + line
+        + "\n";
   }
 
   private Turn rebuild(String datacenter) throws OptionException {

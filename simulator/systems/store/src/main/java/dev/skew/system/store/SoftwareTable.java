@@ -13,9 +13,7 @@ import dev.skew.world.version.Release;
 import dev.skew.world.version.RowHash;
 import dev.skew.world.version.Version;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** The fields of {@code store} for software versions. */
 final class SoftwareTable {
@@ -99,14 +97,5 @@ final class SoftwareTable {
 
   static Software software(Values values) {
     return new Software(values.get(BEACONS), values.get(VERSIONS));
-  }
-
-  static void rejectDuplicates(Values values) {
-    Set<Version> seen = new HashSet<>();
-    for (Release release : values.get(VERSIONS)) {
-      if (!seen.add(release.version())) {
-        values.reject(VERSIONS, "duplicate version \"" + release.version() + "\"; remove one");
-      }
-    }
   }
 }

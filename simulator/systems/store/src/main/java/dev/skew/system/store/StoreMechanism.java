@@ -3,6 +3,7 @@ package dev.skew.system.store;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.scene.Internals;
 import dev.skew.rehearse.scene.Mechanism;
+import dev.skew.rehearse.shell.Dates;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.node.NodeActor.Deliver;
 import dev.skew.world.node.NodeProcess;
@@ -15,19 +16,13 @@ import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.quorum.WriteProgress;
 import dev.skew.world.topology.NodeId;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The replicas' versions of a key, and why a write replaces one or does not. */
 final class StoreMechanism implements Mechanism {
-
-  private static final DateTimeFormatter TIME =
-      DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   @Override
   public String writeRule() {
@@ -62,10 +57,7 @@ final class StoreMechanism implements Mechanism {
     if (message == null) {
       return events -> coordination(store, events);
     }
-    WireMessage content =
-        message.message() instanceof StoreMessage.Encoded encoded
-            ? encoded.message()
-            : message.message();
+    WireMessage content = StoreServer.decoded(message.message());
     if (content instanceof StoreMessage.Mutate mutate && mutate.standsInFor() < 0) {
       String key = mutate.keyed().key();
       Optional<Row> before = store.row(key);
@@ -189,7 +181,7 @@ final class StoreMechanism implements Mechanism {
   }
 
   private static String time(long wallNanos) {
-    return TIME.format(Instant.EPOCH.plusNanos(wallNanos));
+    return Dates.format(wallNanos, "%T.%3N");
   }
 
   private static StoreNode storeOf(NodeProcess process) {

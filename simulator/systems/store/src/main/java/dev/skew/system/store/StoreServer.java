@@ -138,9 +138,12 @@ final class StoreServer implements NodeProcess {
   }
 
   private static boolean isNeededToJoin(WireMessage message) {
-    return message instanceof StoreMessage.Encoded encoded
-        ? isNeededToJoin(encoded.message())
-        : message instanceof StoreMessage.Gossip || message instanceof StoreMessage.OfRepair;
+    WireMessage content = decoded(message);
+    return content instanceof StoreMessage.Gossip || content instanceof StoreMessage.OfRepair;
+  }
+
+  static WireMessage decoded(WireMessage message) {
+    return message instanceof StoreMessage.Encoded encoded ? encoded.message() : message;
   }
 
   private void stopServing() {

@@ -3,6 +3,7 @@ package dev.skew.system.store;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.kernel.TraceEvent;
+import dev.skew.observe.dashboard.Unit;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.table.TableAgent;
@@ -282,7 +283,15 @@ public final class StoreSystem
 
   @Override
   public List<KeyChart> keyCharts() {
-    return StoreCharts.ALL;
+    return List.of(
+        new KeyChart(
+            "Failed writes",
+            Unit.SHARE,
+            "(sum(rate(quorum_writes_total{result!=\"ok\"}[1m])) or vector(0))"
+                + " / (sum(rate(quorum_writes_total[1m])) > 0)"),
+        new KeyChart(
+            "Replication lag", Unit.SECONDS, "max by (instance) (store_replication_lag_seconds)"),
+        new KeyChart("Peers marked down", Unit.COUNT, "max by (instance) (store_down_members)"));
   }
 
   @Override
@@ -297,10 +306,7 @@ public final class StoreSystem
 
   @Override
   public void readWrites(WriteReader reader, MessageDelivered event, long atNanos) {
-    WireMessage message =
-        event.message() instanceof StoreMessage.Encoded encoded
-            ? encoded.message()
-            : event.message();
+    WireMessage message = StoreServer.decoded(event.message());
     if (message instanceof StoreMessage.Mutate mutate && mutate.cause() == Cause.WRITE) {
       reader.onCopySent(event, mutate.id(), mutate.keyed().key(), atNanos);
     } else if (message instanceof StoreMessage.Mutated done

@@ -16,9 +16,7 @@ import dev.skew.rehearse.scenario.StoreSettings.Versioning;
 import dev.skew.rehearse.scenario.Values;
 import dev.skew.world.fault.Quantities;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 
 /** The fields of {@code store}. */
 final class StoreTable {
@@ -222,9 +220,12 @@ final class StoreTable {
               CLIENT_FAILOVER,
               CLIENT_TIMESTAMPS)
           .check(StoreTable::checkIntervals, REPAIR_FIELD, StorageTable.STORAGE)
-          .check(StoreTable::checkStore, KEYSPACES)
+          .unique(KEYSPACES, Keyspace::name, "duplicate keyspace \"%s\"; remove one")
           .check(ByzantineTable::checkMasking, ByzantineTable.BYZANTINE, KEYSPACES)
-          .check(SoftwareTable::rejectDuplicates, SoftwareTable.VERSIONS)
+          .unique(
+              SoftwareTable.VERSIONS,
+              release -> release.version().toString(),
+              "duplicate version \"%s\"; remove one")
           .make(
               values ->
                   new StoreSettings(
@@ -329,15 +330,6 @@ final class StoreTable {
     if (!interval.isZero() && interval.compareTo(Duration.ofSeconds(1)) < 0) {
       values.reject(
           field, key + " must be 0s or at least 1s, got " + Quantities.duration(interval));
-    }
-  }
-
-  private static void checkStore(Values values) {
-    Set<String> seen = new HashSet<>();
-    for (Keyspace keyspace : values.get(KEYSPACES)) {
-      if (!seen.add(keyspace.name())) {
-        values.reject(KEYSPACES, "duplicate keyspace \"" + keyspace.name() + "\"; remove one");
-      }
     }
   }
 }

@@ -83,10 +83,7 @@ final class StoreWriteProtocol implements WriteProtocol {
 
   @Override
   public void onMessage(Passage passage) {
-    var message =
-        passage.message() instanceof StoreMessage.Encoded encoded
-            ? encoded.message()
-            : passage.message();
+    var message = StoreServer.decoded(passage.message());
     if (message instanceof StoreMessage.Mutate mutate) {
       onMutate(passage, mutate);
     } else if (message instanceof StoreMessage.Mutated done && done.cause() == Cause.WRITE) {

@@ -15,24 +15,14 @@ import java.util.Optional;
 /**
  * Tells a ledger of failovers, of the primary's commits, and of the rows that administrators write.
  */
-final class MysqlLedgerFeed implements AdminWrites.Listener {
-
-  private final MysqlCopies copies;
-  private final Cluster cluster;
-  private final WriteLedger ledger;
-  private final PrimaryWatch watch;
-
-  private MysqlLedgerFeed(MysqlCopies copies, Cluster cluster, WriteLedger ledger) {
-    this.copies = copies;
-    this.cluster = cluster;
-    this.ledger = ledger;
-    this.watch = new PrimaryWatch(ledger, copies.servers().primary());
-  }
+record MysqlLedgerFeed(MysqlCopies copies, Cluster cluster, WriteLedger ledger, PrimaryWatch watch)
+    implements AdminWrites.Listener {
 
   static void start(MysqlCopies copies, Cluster cluster, WriteLedger ledger) {
-    MysqlLedgerFeed feed = new MysqlLedgerFeed(copies, cluster, ledger);
+    PrimaryWatch watch = new PrimaryWatch(ledger, copies.servers().primary());
+    MysqlLedgerFeed feed = new MysqlLedgerFeed(copies, cluster, ledger, watch);
     cluster.trace().on(ReplicaEvent.class, feed::onEvent);
-    cluster.trace().on(MachineChanged.class, feed::onMachineChanged);
+    cluster.trace().on(MachineChanged.class, (atNanos, changed) -> feed.followPrimary(atNanos));
     AdminWrites.follow(copies.servers(), cluster, feed);
   }
 
@@ -59,10 +49,6 @@ final class MysqlLedgerFeed implements AdminWrites.Listener {
 
   private void followPrimary(long atNanos) {
     watch.update(atNanos, Optional.of(copies.primary()).filter(any -> !copies.awaitsLeader()));
-  }
-
-  private void onMachineChanged(long atNanos, MachineChanged changed) {
-    followPrimary(atNanos);
   }
 
   @Override
