@@ -199,20 +199,9 @@ public record ConsensusSettings(
   }
 
   /** The values of {@code --initial-cluster-state}. */
-  public enum ClusterState implements Labelled {
-    NEW("new"),
-    EXISTING("existing");
-
-    private final String label;
-
-    ClusterState(String label) {
-      this.label = label;
-    }
-
-    @Override
-    public String label() {
-      return label;
-    }
+  public enum ClusterState implements Labelled.ByName {
+    NEW,
+    EXISTING
   }
 
   /**

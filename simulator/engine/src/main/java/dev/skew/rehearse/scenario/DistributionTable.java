@@ -42,7 +42,7 @@ public final class DistributionTable {
               "Percentiles of a duration. Values between and beyond them are interpolated.")
           .with(P10, P50, P90, P99, P999)
           .check(DistributionTable::checkOrder, P10, P50, P90, P99, P999)
-          .make(DistributionTable::percentiles);
+          .makeRecord();
 
   private static final Field<Parts, Optional<Duration>> MEAN =
       Field.of(
@@ -111,13 +111,8 @@ public final class DistributionTable {
     }
   }
 
-  private static Percentiles percentiles(Values values) {
-    return new Percentiles(
-        values.get(P10), values.get(P50), values.get(P90), values.get(P99), values.get(P999));
-  }
-
   private static void checkOrder(Values values) {
-    if (!percentiles(values).isAscending()) {
+    if (!PERCENTILE_MAP.from(values).isAscending()) {
       values.reject("a higher percentile must not be below a lower one");
     }
   }

@@ -58,110 +58,78 @@ final class LinkTable {
               "Queue size. Excess packets are dropped.")
           .makeRecord();
 
-  private static final Field<Link, Distribution> LATENCY =
-      Field.of("latency", DistributionTable.DISTRIBUTION, Link::latency, "One-way latency.");
-  private static final Field<Link, Double> JITTER_CORRELATION =
-      Field.of(
-          "jitterCorrelation",
-          Scalars.CORRELATION,
-          Link::jitterCorrelation,
-          "Correlation between the latencies of consecutive packets.");
-  private static final Field<Link, Loss> LOSS =
-      Field.of(
-          "loss",
-          new EitherShape<>(
-              Scalars.SHARE,
-              LOSS_MAP,
-              fraction -> new Loss(fraction, 0, 1),
-              Function.identity(),
-              loss -> Optional.of(loss.probability())),
-          Link::loss,
-          "Packet loss rate.");
-  private static final Field<Link, Double> DUPLICATE =
-      Field.of("duplicate", Scalars.SHARE, Link::duplicate, "Percentage of packets duplicated.");
-  private static final Field<Link, Reorder> REORDER =
-      Field.of(
-          "reorder",
-          new EitherShape<>(
-              Scalars.SHARE,
-              REORDER_MAP,
-              fraction -> new Reorder(fraction, 1),
-              Function.identity(),
-              reorder -> Optional.of(reorder.probability())),
-          Link::reorder,
-          "Percentage of packets reordered.");
-  private static final Field<Link, Double> CORRUPT =
-      Field.of(
-          "corrupt", Scalars.SHARE, Link::corrupt, "Percentage of packets with a flipped bit.");
-  private static final Field<Link, Bandwidth> BANDWIDTH =
-      Field.of(
-          "bandwidth",
-          new EitherShape<>(
-              Scalars.bandwidth(),
-              BANDWIDTH_MAP,
-              rate -> new Bandwidth(rate, Bandwidth.UNLIMITED.queueBytes()),
-              Function.identity(),
-              bandwidth -> Optional.of(bandwidth.bitsPerSecond()).filter(rate -> rate > 0)),
-          Link::bandwidth,
-          "Bandwidth limit (default: unlimited).");
-  private static final Field<Link, Boolean> FIFO =
-      Field.of("fifo", Scalars.BOOLEAN, Link::fifo, "Preserve packet order despite jitter.");
-
-  private static final List<Field<Link, ?>> LINK_FIELDS =
-      List.of(LATENCY, JITTER_CORRELATION, LOSS, DUPLICATE, REORDER, CORRUPT, BANDWIDTH, FIFO);
-
   static final ObjectShape<Link> LINK =
       ObjectShape.of("link", Link.DEFAULT, "One direction of a link.")
-          .withAll(LINK_FIELDS)
+          .field("latency", DistributionTable.DISTRIBUTION, Link::latency, "One-way latency.")
+          .field(
+              "jitterCorrelation",
+              Scalars.CORRELATION,
+              Link::jitterCorrelation,
+              "Correlation between the latencies of consecutive packets.")
+          .field(
+              "loss",
+              new EitherShape<>(
+                  Scalars.SHARE,
+                  LOSS_MAP,
+                  fraction -> new Loss(fraction, 0, 1),
+                  Function.identity(),
+                  loss -> Optional.of(loss.probability())),
+              Link::loss,
+              "Packet loss rate.")
+          .field("duplicate", Scalars.SHARE, Link::duplicate, "Percentage of packets duplicated.")
+          .field(
+              "reorder",
+              new EitherShape<>(
+                  Scalars.SHARE,
+                  REORDER_MAP,
+                  fraction -> new Reorder(fraction, 1),
+                  Function.identity(),
+                  reorder -> Optional.of(reorder.probability())),
+              Link::reorder,
+              "Percentage of packets reordered.")
+          .field(
+              "corrupt", Scalars.SHARE, Link::corrupt, "Percentage of packets with a flipped bit.")
+          .field(
+              "bandwidth",
+              new EitherShape<>(
+                  Scalars.bandwidth(),
+                  BANDWIDTH_MAP,
+                  rate -> new Bandwidth(rate, Bandwidth.UNLIMITED.queueBytes()),
+                  Function.identity(),
+                  bandwidth -> Optional.of(bandwidth.bitsPerSecond()).filter(rate -> rate > 0)),
+              Link::bandwidth,
+              "Bandwidth limit (default: unlimited).")
+          .field("fifo", Scalars.BOOLEAN, Link::fifo, "Preserve packet order despite jitter.")
           .makeRecord();
 
   private static final Region PLACEHOLDER_REGION = new Region("somewhere");
 
-  private static final Field<RegionRule, Region> FROM_REGION =
-      Field.required("from", NodeNames.REGION, RegionRule::from, "Source region.");
-  private static final Field<RegionRule, Region> TO_REGION =
-      Field.required("to", NodeNames.REGION, RegionRule::to, "Destination region.");
-  private static final Field<RegionRule, Boolean> REGION_ONE_WAY =
-      Field.of(
-          "oneWay", Scalars.BOOLEAN, RegionRule::oneWay, "Apply only from source to destination.");
   private static final ObjectShape<RegionRule> REGION_RULE =
-      withLink(
-              ObjectShape.of(
-                      "region-link",
-                      new RegionRule(PLACEHOLDER_REGION, PLACEHOLDER_REGION, false, Link.DEFAULT),
-                      "Links between two regions. Omitted keys inherit from links.default.")
-                  .with(FROM_REGION, TO_REGION, REGION_ONE_WAY),
-              RegionRule::link)
-          .make(
-              values ->
-                  new RegionRule(
-                      values.get(FROM_REGION),
-                      values.get(TO_REGION),
-                      values.get(REGION_ONE_WAY),
-                      link(values)));
+      ObjectShape.of(
+              "region-link",
+              new RegionRule(PLACEHOLDER_REGION, PLACEHOLDER_REGION, false, Link.DEFAULT),
+              "Links between two regions. Omitted keys inherit from links.default.")
+          .required("from", NodeNames.REGION, RegionRule::from, "Source region.")
+          .required("to", NodeNames.REGION, RegionRule::to, "Destination region.")
+          .field(
+              "oneWay",
+              Scalars.BOOLEAN,
+              RegionRule::oneWay,
+              "Apply only from source to destination.")
+          .include(LINK, RegionRule::link)
+          .makeRecord();
 
-  private static final Field<NodeRule, String> FROM_NODE =
-      Field.required("from", NodeNames.NODE, NodeRule::from, "Source node.");
-  private static final Field<NodeRule, String> TO_NODE =
-      Field.required("to", NodeNames.NODE, NodeRule::to, "Destination node.");
-  private static final Field<NodeRule, Boolean> NODE_ONE_WAY =
-      Field.of(
-          "oneWay", Scalars.BOOLEAN, NodeRule::oneWay, "Apply only from source to destination.");
   private static final ObjectShape<NodeRule> NODE_RULE =
-      withLink(
-              ObjectShape.of(
-                      "node-link",
-                      new NodeRule("", "", /* oneWay= */ false, Link.DEFAULT),
-                      "The link between two nodes. Omitted keys inherit from links.default.")
-                  .with(FROM_NODE, TO_NODE, NODE_ONE_WAY),
-              NodeRule::link)
-          .make(
-              values ->
-                  new NodeRule(
-                      values.get(FROM_NODE),
-                      values.get(TO_NODE),
-                      values.get(NODE_ONE_WAY),
-                      link(values)));
+      ObjectShape.of(
+              "node-link",
+              new NodeRule("", "", /* oneWay= */ false, Link.DEFAULT),
+              "The link between two nodes. Omitted keys inherit from links.default.")
+          .required("from", NodeNames.NODE, NodeRule::from, "Source node.")
+          .required("to", NodeNames.NODE, NodeRule::to, "Destination node.")
+          .field(
+              "oneWay", Scalars.BOOLEAN, NodeRule::oneWay, "Apply only from source to destination.")
+          .include(LINK, NodeRule::link)
+          .makeRecord();
 
   private static final Field<LinkSettings, Link> DEFAULT_LINK =
       Field.of("default", LINK, LinkSettings::standard, "Defaults for all links.");
@@ -218,24 +186,6 @@ final class LinkTable {
                       values.get(CONGESTION_CONTROL)));
 
   private LinkTable() {}
-
-  private static <T> ObjectShape.Builder<T> withLink(
-      ObjectShape.Builder<T> builder, Function<T, Link> link) {
-    LINK_FIELDS.forEach(field -> builder.with(field.in(link)));
-    return builder;
-  }
-
-  private static Link link(Values values) {
-    return new Link(
-        values.get(LATENCY),
-        values.get(JITTER_CORRELATION),
-        values.get(LOSS),
-        values.get(DUPLICATE),
-        values.get(REORDER),
-        values.get(CORRUPT),
-        values.get(BANDWIDTH),
-        values.get(FIFO));
-  }
 
   private static void checkLoss(Values values) {
     if (values.get(LOSS_CORRELATION) > 0 && values.get(LOSS_BURST) > 1) {

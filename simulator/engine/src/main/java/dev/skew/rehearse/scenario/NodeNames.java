@@ -1,6 +1,7 @@
 package dev.skew.rehearse.scenario;
 
 import dev.skew.world.topology.Region;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -13,7 +14,7 @@ final class NodeNames {
   static final Shape<String> NODE =
       new Reference<>("a node name", NodeNames::checkLater, name -> name, name -> name);
   static final Shape<Region> REGION =
-      new Reference<>("a region name", NodeNames::checkRegionLater, Region::new, Region::name);
+      new Reference<>("a region name", regionOrOneOf(List.of()), Region::new, Region::name);
 
   private static final Shape<String> WORD = Scalars.name("a name");
 
@@ -21,18 +22,7 @@ final class NodeNames {
 
   /** The name of a region, or one other word. */
   static Shape<String> regionOr(String word) {
-    Lookup check =
-        (node, place, name) ->
-            place.later(
-                names -> {
-                  if (!name.equals(word) && !names.mayHaveRegion(name)) {
-                    place.unknown(
-                        node,
-                        "region",
-                        name,
-                        Stream.concat(names.regions().stream(), Stream.of(word)).toList());
-                  }
-                });
+    Lookup check = regionOrOneOf(List.of(word));
     return new Reference<>("a region name or " + word, check, name -> name, name -> name);
   }
 
@@ -45,13 +35,17 @@ final class NodeNames {
         });
   }
 
-  private static void checkRegionLater(Node node, Place place, String name) {
-    place.later(
-        names -> {
-          if (!names.mayHaveRegion(name)) {
-            place.unknown(node, "region", name, names.regions());
-          }
-        });
+  /** Accepts the regions of the topology, and these words. */
+  private static Lookup regionOrOneOf(List<String> words) {
+    return (node, place, name) ->
+        place.later(
+            names -> {
+              if (!words.contains(name) && !names.mayHaveRegion(name)) {
+                List<String> known =
+                    Stream.concat(names.regions().stream(), words.stream()).toList();
+                place.unknown(node, "region", name, known);
+              }
+            });
   }
 
   /** A name that {@code parse} converts, and that {@code check} looks up later. */

@@ -107,6 +107,11 @@ public final class ObjectShape<T> implements Shape<T> {
     return values.isComplete(fields) ? make.apply(values) : null;
   }
 
+  /** Creates the record from values that have all its fields, such as those of an includer. */
+  public T from(Values values) {
+    return make.apply(values);
+  }
+
   private void readKeys(MappingNode mapping, Place place, Values values) {
     List<String> keys = fields.stream().<String>map(Field::key).toList();
     for (NodeTuple tuple : mapping.getValue()) {
@@ -278,6 +283,7 @@ public final class ObjectShape<T> implements Shape<T> {
     private final Map<String, String> reserved = new LinkedHashMap<>();
     private final Map<String, List<String>> dependencies = new LinkedHashMap<>();
     private final List<Check> checks = new ArrayList<>();
+    private final List<Function<Values, ?>> arguments = new ArrayList<>();
 
     private Builder(String name, T template, String doc) {
       this.name = name;
@@ -289,6 +295,7 @@ public final class ObjectShape<T> implements Shape<T> {
     public final Builder<T> with(Field<T, ?>... more) {
       for (Field<T, ?> field : more) {
         fields.add(field);
+        arguments.add(values -> values.get(field));
       }
       return this;
     }
@@ -299,12 +306,20 @@ public final class ObjectShape<T> implements Shape<T> {
     }
 
     /** Adds a required field that no check refers to. */
-    <V> Builder<T> required(String key, Shape<V> shape, Function<T, V> get, String doc) {
+    public <V> Builder<T> required(String key, Shape<V> shape, Function<T, V> get, String doc) {
       return with(Field.required(key, shape, get, doc));
     }
 
     Builder<T> withAll(List<Field<T, ?>> more) {
-      fields.addAll(more);
+      more.forEach(this::with);
+      return this;
+    }
+
+    /** Adds the fields and checks of a nested record, whose keys are written at this level. */
+    public <P> Builder<T> include(ObjectShape<P> part, Function<T, P> get) {
+      part.fields.forEach(field -> fields.add(field.in(get)));
+      checks.addAll(part.checks);
+      arguments.add(part::from);
       return this;
     }
 
@@ -362,7 +377,7 @@ public final class ObjectShape<T> implements Shape<T> {
       return new ObjectShape<>(this, factory);
     }
 
-    /** Completes the shape of a record whose components are the fields, in the same order. */
+    /** Completes the shape of a record whose components are the fields and parts, in order. */
     @SuppressWarnings("unchecked") // the constructor is that of the template
     public ObjectShape<T> makeRecord() {
       Class<T> type = (Class<T>) template.getClass();
@@ -370,13 +385,14 @@ public final class ObjectShape<T> implements Shape<T> {
           Stream.of(type.getRecordComponents())
               .map(RecordComponent::getType)
               .toArray(Class<?>[]::new);
-      Checks.check(components.length == fields.size(), "%s needs one field per component", type);
+      Checks.check(components.length == arguments.size(), "%s needs one field per component", type);
       return make(
           values -> {
             try {
               Constructor<T> constructor = type.getDeclaredConstructor(components);
               constructor.setAccessible(true);
-              return constructor.newInstance(fields.stream().map(values::get).toArray());
+              return constructor.newInstance(
+                  arguments.stream().map(each -> each.apply(values)).toArray());
             } catch (ReflectiveOperationException e) {
               throw new IllegalStateException("cannot create " + type.getName(), e);
             }

@@ -14,27 +14,24 @@ final class RemedyTable {
 
   private static final Parts TEMPLATE = new Parts("", "", Duration.ZERO, "");
 
-  private static final Field<Parts, String> ALERT =
-      Field.required(
-          "alert",
-          Scalars.text(200),
-          Parts::alert,
-          "Alert that triggers the command each time it starts firing: a built-in one, or else one"
-              + " of the rules of the run. Overlapping firings count once.");
   private static final Field<Parts, String> FAULT =
       Field.required("fault", CommandField.COMMAND, Parts::fault, "Command to run.");
-  private static final Field<Parts, Duration> AFTER =
-      Field.of(
-          "after",
-          Scalars.duration(Duration.ZERO, MAX_DELAY),
-          Parts::after,
-          "Delay between the alert and the command.");
-  private static final Field<Parts, String> COMMENT =
-      Field.of("comment", Scalars.text(1_000), Parts::comment, "Free-form note.");
 
   private static final ObjectShape<Parts> PARTS =
       ObjectShape.of("remedy", TEMPLATE, "An auto-remediation: a command triggered by an alert.")
-          .with(ALERT, FAULT, AFTER, COMMENT)
+          .required(
+              "alert",
+              Scalars.text(200),
+              Parts::alert,
+              "Alert that triggers the command each time it starts firing: a built-in one, or else one"
+                  + " of the rules of the run. Overlapping firings count once.")
+          .with(FAULT)
+          .field(
+              "after",
+              Scalars.duration(Duration.ZERO, MAX_DELAY),
+              Parts::after,
+              "Delay between the alert and the command.")
+          .field("comment", Scalars.text(1_000), Parts::comment, "Free-form note.")
           .check(
               values -> CommandField.check(values, FAULT, values.get(FAULT), LineContext.EMPTY),
               FAULT)

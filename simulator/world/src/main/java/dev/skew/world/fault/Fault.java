@@ -103,9 +103,7 @@ public interface Fault {
   record Workload(String name, double factor) implements Fault {
 
     public Workload {
-      if (!(factor >= 0 && factor <= 1000)) {
-        throw new IllegalArgumentException("factor must be in [0, 1000], got " + factor);
-      }
+      Ranges.between("factor", factor, 0, 1000);
     }
 
     @Override

@@ -42,9 +42,7 @@ public sealed interface Mitigation extends Fault {
   record Uncordon() implements Mitigation {}
 
   private static void checkFactor(double factor) {
-    if (!(factor >= 1 && factor <= 1000)) {
-      throw new IllegalArgumentException("factor must be in [1, 1000], got " + factor);
-    }
+    Ranges.between("factor", factor, 1, 1000);
   }
 
   /**

@@ -117,9 +117,7 @@ public sealed interface NetworkFault extends Fault {
       if (correlation > 0 && burst > 1) {
         throw new IllegalArgumentException("correlation and burst are mutually exclusive");
       }
-      if (!(burst >= 1 && burst <= 10_000)) {
-        throw new IllegalArgumentException("burst must be in [1, 10000], got " + burst);
-      }
+      Ranges.between("burst", burst, 1, 10_000);
     }
 
     @Override

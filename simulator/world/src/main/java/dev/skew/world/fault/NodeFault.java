@@ -97,9 +97,7 @@ public sealed interface NodeFault extends Fault {
   record Slow(double factor) implements NodeFault {
 
     public Slow {
-      if (!(factor >= 1 && factor <= 100_000)) {
-        throw new IllegalArgumentException("factor must be in [1, 100000], got " + factor);
-      }
+      Ranges.between("factor", factor, 1, 100_000);
     }
 
     @Override

@@ -27,4 +27,11 @@ final class Ranges {
           "correlation must be in [0%, 100%), got " + Quantities.share(value));
     }
   }
+
+  static void between(String name, double value, int min, int max) {
+    if (!(value >= min && value <= max)) {
+      throw new IllegalArgumentException(
+          name + " must be in [" + min + ", " + max + "], got " + value);
+    }
+  }
 }

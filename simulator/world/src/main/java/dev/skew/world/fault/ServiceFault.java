@@ -122,9 +122,7 @@ public sealed interface ServiceFault extends Fault {
     }
 
     public Slow {
-      if (!(factor >= 1 && factor <= 100_000)) {
-        throw new IllegalArgumentException("factor must be in [1, 100000], got " + factor);
-      }
+      Ranges.between("factor", factor, 1, 100_000);
     }
 
     @Override
@@ -257,9 +255,7 @@ public sealed interface ServiceFault extends Fault {
   record Patience(String edge, double factor) implements ServiceFault {
 
     public Patience {
-      if (!(factor >= 1 && factor <= 1000)) {
-        throw new IllegalArgumentException("factor must be in [1, 1000], got " + factor);
-      }
+      Ranges.between("factor", factor, 1, 1000);
     }
 
     @Override
@@ -277,9 +273,7 @@ public sealed interface ServiceFault extends Fault {
   record TimeoutBudget(String edge, double margin) implements ServiceFault {
 
     public TimeoutBudget {
-      if (!(margin >= 0 && margin <= 1)) {
-        throw new IllegalArgumentException("margin must be in [0, 1], got " + margin);
-      }
+      Ranges.between("margin", margin, 0, 1);
     }
 
     @Override
@@ -320,9 +314,7 @@ public sealed interface ServiceFault extends Fault {
   record Admit(double share) implements ServiceFault {
 
     public Admit {
-      if (!(share >= 0 && share <= 1)) {
-        throw new IllegalArgumentException("share must be in [0, 1], got " + share);
-      }
+      Ranges.between("share", share, 0, 1);
     }
 
     @Override

@@ -373,7 +373,7 @@ record Blueprint(
     return parts
         .ingress()
         .<Kind>map(each -> ingress(service.name(), each))
-        .or(parts::cache)
+        .or(() -> parts.cache().map(ComponentTable::withFiniteTtl))
         .or(() -> parts.messageQueue().map(Located::value))
         .or(parts::external)
         .orElse(Kind.PLAIN);

@@ -15,7 +15,6 @@ import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
 import dev.skew.system.service.Blueprint.Edge;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 
 /** The fields of an edge of {@code services}: how one service calls another. */
@@ -214,82 +213,79 @@ final class CallTable {
           Edge::cachedIn,
           "Shared cache that reads try first, and fill after a miss.");
 
-  private static final Field<ClientParts, Optional<Duration>> IDLE_TIMEOUT =
-      Field.of(
-          "idleTimeout",
-          Shapes.optional(new TimeLimit(Scalars.duration(Duration.ZERO, Duration.ofHours(1)))),
-          ClientParts::idleTimeout,
-          "Time without a call after which the caller must connect, and resolve the name, again (default: that of the runtime; otherwise none with a pool, and 0s without).");
-  private static final Field<ClientParts, Optional<Boolean>> OFFLINE_QUEUE =
-      Field.of(
-          "offlineQueue",
-          Shapes.optional(Scalars.BOOLEAN),
-          ClientParts::offlineQueue,
-          "Let calls wait while the client reconnects, as ioredis does (default: that of the runtime, or false).");
+  /** The settings of a call, without its ends. */
+  private static final ObjectShape<Call> SETTINGS =
+      ObjectShape.of("call-settings", Call.DEFAULT, "")
+          .with(
+              FRACTION,
+              OPTIONAL,
+              TIMEOUT,
+              CONCURRENCY,
+              RETRY_OF,
+              BUDGET_OF,
+              BREAKER_OF,
+              CACHE_OF,
+              OUTLIERS_OF)
+          .make(CallTable::call);
 
-  private static final List<Field<Call, ?>> COMMON =
-      List.of(
-          FRACTION,
-          OPTIONAL,
-          TIMEOUT,
-          CONCURRENCY,
-          RETRY_OF,
-          BUDGET_OF,
-          BREAKER_OF,
-          CACHE_OF,
-          OUTLIERS_OF);
+  private static final ObjectShape<ClientParts> CLIENT =
+      ObjectShape.of("client", ClientParts.NONE, "")
+          .field(
+              "idleTimeout",
+              Shapes.optional(TimeLimit.between(Duration.ZERO, Duration.ofHours(1))),
+              ClientParts::idleTimeout,
+              "Time without a call after which the caller must connect, and resolve the name, again (default: that of the runtime; otherwise none with a pool, and 0s without).")
+          .field(
+              "offlineQueue",
+              Shapes.optional(Scalars.BOOLEAN),
+              ClientParts::offlineQueue,
+              "Let calls wait while the client reconnects, as ioredis does (default: that of the runtime, or false).")
+          .makeRecord();
 
   /** The settings that all edges share, without {@code from} and {@code to}. */
   static final ObjectShape<Edge> STANDARD =
-      withCallFields(
-              ObjectShape.of("call", Edge.of(Call.DEFAULT), "Settings for calls between services."))
+      ObjectShape.of("call", Edge.of(Call.DEFAULT), "Settings for calls between services.")
+          .include(SETTINGS, Edge::call)
+          .include(CLIENT, Edge::client)
           .make(
               values ->
                   new Edge(
-                      call(values, "", ""),
+                      call(values),
                       Optional.empty(),
                       /* parallel= */ false,
                       "",
                       values.isGiven(TIMEOUT),
                       values.isGiven(RETRY_OF),
-                      client(values)));
+                      CLIENT.from(values)));
 
   static final ObjectShape<Edge> EDGE =
-      withCallFields(
-              ObjectShape.of(
-                      "edge",
-                      Edge.of(Call.DEFAULT),
-                      "A dependency of a service on another, or on a data store.")
-                  .with(FROM.in(Edge::call), TO.in(Edge::call)))
+      ObjectShape.of(
+              "edge",
+              Edge.of(Call.DEFAULT),
+              "A dependency of a service on another, or on a data store.")
+          .with(FROM.in(Edge::call), TO.in(Edge::call))
+          .include(SETTINGS, Edge::call)
+          .include(CLIENT, Edge::client)
           .with(POOL, PARALLEL, CACHED_IN)
           .make(CallTable::edge);
 
   private CallTable() {}
 
-  private static ObjectShape.Builder<Edge> withCallFields(ObjectShape.Builder<Edge> builder) {
-    COMMON.forEach(field -> builder.with(field.in(Edge::call)));
-    return builder.with(IDLE_TIMEOUT.in(Edge::client), OFFLINE_QUEUE.in(Edge::client));
-  }
-
   private static Edge edge(Values values) {
     return new Edge(
-        call(values, values.get(FROM), values.get(TO)),
+        call(values).between(values.get(FROM), values.get(TO)),
         values.get(POOL),
         values.get(PARALLEL),
         values.get(CACHED_IN),
         values.isGiven(TIMEOUT),
         values.isGiven(RETRY_OF),
-        client(values));
+        CLIENT.from(values));
   }
 
-  private static ClientParts client(Values values) {
-    return new ClientParts(values.get(IDLE_TIMEOUT), values.get(OFFLINE_QUEUE));
-  }
-
-  private static Call call(Values values, String from, String to) {
+  private static Call call(Values values) {
     return new Call(
-        from,
-        to,
+        "",
+        "",
         values.get(FRACTION),
         values.get(OPTIONAL),
         values.get(TIMEOUT),

@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -121,7 +120,7 @@ final class ComponentTable {
               new RouteParts("/", "", Optional.empty()),
               "The backend of a path prefix. The longest prefix wins.")
           .field("path", PATH_SHAPE, RouteParts::path, "Prefix of whole segments.")
-          .with(Field.required("to", Scalars.name("a service name"), RouteParts::to, "Backend."))
+          .required("to", Scalars.name("a service name"), RouteParts::to, "Backend.")
           .field(
               "share",
               Shapes.optional(Scalars.SHARE),
@@ -193,8 +192,7 @@ final class ComponentTable {
               "Size of the working set, which determines how long a cold cache takes to fill.")
           .field(
               "ttl",
-              Shapes.optional(
-                  new TimeLimit(Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(1)))),
+              Shapes.optional(TimeLimit.between(Duration.ofSeconds(1), Duration.ofDays(1))),
               Kind.Cache::ttl,
               "Lifetime of the entries in the working set (default: none).")
           .makeRecord();
@@ -204,12 +202,11 @@ final class ComponentTable {
               "message-queue",
               new Kind.MessageQueue("", "", 1, 0, Duration.ofSeconds(1), 0, Optional.empty()),
               "A generic durable queue with one instance. A call to it publishes a message.")
-          .with(
-              Field.required(
-                  "consumer",
-                  Scalars.name("a service name"),
-                  Kind.MessageQueue::consumer,
-                  "Service that processes the messages."))
+          .required(
+              "consumer",
+              Scalars.name("a service name"),
+              Kind.MessageQueue::consumer,
+              "Service that processes the messages.")
           .field(
               "endpoint",
               HandlerTable.ENDPOINT_REFERENCE,
@@ -256,12 +253,11 @@ final class ComponentTable {
 
   private static final ObjectShape<ProbeParts> PROBE =
       ObjectShape.of("probe", new ProbeParts("", Duration.ofSeconds(10)), "A periodic GET request.")
-          .with(
-              Field.required(
-                  "url",
-                  matching(URL, "a URL such as https://shop.example.com/products"),
-                  ProbeParts::url,
-                  "Its host is that of an ingress, or the name of a service."))
+          .required(
+              "url",
+              matching(URL, "a URL such as https://shop.example.com/products"),
+              ProbeParts::url,
+              "Its host is that of an ingress, or the name of a service.")
           .field("interval", INTERVAL, ProbeParts::interval, "Time between requests.")
           .makeRecord();
 
@@ -282,12 +278,6 @@ final class ComponentTable {
           Shapes.optional(TOKENS_SHAPE),
           Parts::tokens,
           "Requires a token from the services that call it, and answers 401 to one that is not valid.");
-  private static final Field<Parts, Double> ERRORS =
-      Field.of(
-          "errors",
-          Scalars.SHARE,
-          Parts::errors,
-          "Percentage of the requests that fail while the service is healthy.");
   private static final Field<Parts, List<EndpointParts>> ENDPOINTS =
       Field.of(
           "endpoints",
@@ -319,45 +309,33 @@ final class ComponentTable {
           Parts::probes,
           "Makes it a prober of these URLs.");
 
+  /** The fields that the shape of a service includes, and their checks. */
+  static final ObjectShape<Parts> SHAPE =
+      ObjectShape.of("component", Parts.PLAIN, "")
+          .field(
+              "errors",
+              Scalars.SHARE,
+              Parts::errors,
+              "Percentage of the requests that fail while the service is healthy.")
+          .with(ENDPOINTS, JOBS, INGRESS, CACHE, QUEUE, EXTERNAL, PROBES, TOKENS)
+          .include(StorageTable.SHAPE, Parts::storage)
+          .unique(ENDPOINTS, EndpointParts::name, "duplicate endpoint \"%s\"; remove one")
+          .unique(JOBS, JobParts::name, "duplicate job \"%s\"; remove one")
+          .unique(PROBES, each -> each.value().url(), "duplicate probe \"%s\"; remove one")
+          .check(ComponentTable::checkKind)
+          .check(
+              values -> StorageTable.check(values, values.isGiven(CACHE) || values.isGiven(QUEUE)))
+          .check(
+              values ->
+                  HandlerTable.checkShares(
+                          values.get(ENDPOINTS).stream().map(EndpointParts::share).toList())
+                      .ifPresent(problem -> values.reject(ENDPOINTS, problem)),
+              ENDPOINTS)
+          .makeRecord();
+
   private ComponentTable() {}
 
-  /** Adds the fields and their checks to the shape of a service. */
-  static <T> ObjectShape.Builder<T> addTo(
-      ObjectShape.Builder<T> builder, Function<T, Parts> parts) {
-    builder
-        .with(ERRORS.in(parts), ENDPOINTS.in(parts), JOBS.in(parts), INGRESS.in(parts))
-        .with(CACHE.in(parts), QUEUE.in(parts), EXTERNAL.in(parts), PROBES.in(parts))
-        .with(TOKENS.in(parts));
-    StorageTable.ALL.forEach(field -> builder.with(field.in(parts.andThen(Parts::storage))));
-    return builder
-        .unique(ENDPOINTS.in(parts), EndpointParts::name, "duplicate endpoint \"%s\"; remove one")
-        .unique(JOBS.in(parts), JobParts::name, "duplicate job \"%s\"; remove one")
-        .unique(PROBES.in(parts), each -> each.value().url(), "duplicate probe \"%s\"; remove one")
-        .check(ComponentTable::checkKind)
-        .check(values -> StorageTable.check(values, values.isGiven(CACHE) || values.isGiven(QUEUE)))
-        .check(
-            values ->
-                HandlerTable.checkShares(
-                        values.get(ENDPOINTS).stream().map(EndpointParts::share).toList())
-                    .ifPresent(problem -> values.reject(ENDPOINTS, problem)),
-            ENDPOINTS);
-  }
-
-  static Parts parts(Values values) {
-    return new Parts(
-        values.get(ERRORS),
-        values.get(ENDPOINTS),
-        values.get(JOBS),
-        values.get(INGRESS),
-        values.get(CACHE).map(ComponentTable::withFiniteTtl),
-        values.get(QUEUE),
-        values.get(EXTERNAL),
-        values.get(PROBES),
-        values.get(TOKENS),
-        StorageTable.parts(values));
-  }
-
-  private static Kind.Cache withFiniteTtl(Kind.Cache cache) {
+  static Kind.Cache withFiniteTtl(Kind.Cache cache) {
     return new Kind.Cache(
         cache.hitRatio(), cache.keys(), cache.ttl().filter(ttl -> !ttl.equals(TimeLimit.NONE)));
   }

@@ -51,7 +51,7 @@ final class HandlerTable {
               "step",
               Step.of("", 1, /* optional= */ false),
               "A call of an endpoint or a job. It uses the settings of its edge.")
-          .with(Field.required("to", PEER, Step::to, "A service, or the role of a data store."))
+          .required("to", PEER, Step::to, "A service, or the role of a data store.")
           .field(
               "endpoint",
               ENDPOINT_REFERENCE,
@@ -108,12 +108,11 @@ final class HandlerTable {
               "endpoint",
               new EndpointParts("", Optional.empty(), Optional.empty(), List.of(), Map.of()),
               "One kind of request that a service handles.")
-          .with(
-              Field.required(
-                  "name",
-                  ENDPOINT_REFERENCE,
-                  EndpointParts::name,
-                  "Method and path, such as `POST /orders`. The default method is GET."))
+          .required(
+              "name",
+              ENDPOINT_REFERENCE,
+              EndpointParts::name,
+              "Method and path, such as `POST /orders`. The default method is GET.")
           .field(
               "share",
               Shapes.optional(Scalars.SHARE),
@@ -139,13 +138,12 @@ final class HandlerTable {
                   new Distribution.Constant(Duration.ofSeconds(1)),
                   List.of()),
               "Work that the first instance of a service starts on a schedule.")
-          .with(
-              Field.required("name", Scalars.name("a name"), JobParts::name, "Job name."),
-              Field.required(
-                  "every",
-                  Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(31)),
-                  JobParts::every,
-                  "Interval. Runs start at its multiples on the instance's clock."))
+          .required("name", Scalars.name("a name"), JobParts::name, "Job name.")
+          .required(
+              "every",
+              Scalars.duration(Duration.ofSeconds(1), Duration.ofDays(31)),
+              JobParts::every,
+              "Interval. Runs start at its multiples on the instance's clock.")
           .field(
               "work", DistributionTable.DISTRIBUTION, JobParts::work, "Processing time of a run.")
           .field("calls", CALLS, JobParts::calls, "Calls after the work, in order.")

@@ -1,6 +1,7 @@
 package dev.skew.system.service;
 
 import dev.skew.rehearse.scenario.Field;
+import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shape;
 import dev.skew.rehearse.scenario.Shapes;
@@ -54,54 +55,43 @@ final class MemoryTable {
 
   static final Shape<Long> SIZE = Scalars.size(1L << 20, 1L << 40);
 
-  private static final Field<MemoryParts, Optional<Long>> RESIDENT =
-      Field.of(
-          "memory",
-          Shapes.optional(SIZE),
-          MemoryParts::resident,
-          "Resident memory of an idle instance on a machine; a pod has that of its image (default: 128MiB).");
-  private static final Field<MemoryParts, Optional<Long>> PER_REQUEST =
-      Field.of(
-          "requestMemory",
-          Shapes.optional(Scalars.size(1L << 10, 1L << 30)),
-          MemoryParts::perRequest,
-          "Memory that a request holds while it is in progress (default: 256KiB, of which 16KiB are in the heap).");
   private static final Field<MemoryParts, Optional<Long>> HEAP =
       Field.of(
           "heap",
           Shapes.optional(SIZE),
           MemoryParts::heap,
           "Limit of the heap, as `-Xmx` or `--max-old-space-size` sets it (default: that of the runtime on a machine, otherwise none).");
-  private static final Field<MemoryParts, Optional<Long>> IDLE_HEAP =
-      Field.of(
-          "idleHeap",
-          Shapes.optional(SIZE),
-          MemoryParts::idleHeap,
-          "Live data in the heap of an idle instance (default: 16MiB).");
-  private static final Field<MemoryParts, Optional<Heap.OnFull>> ON_HEAP_FULL =
-      Field.of(
-          "onHeapFull",
-          Shapes.optional(Shapes.choice(List.of(Heap.OnFull.values()), Heap.OnFull::label)),
-          MemoryParts::onHeapFull,
-          "Whether a process with a full heap exits, or keeps running without answering (default: exit).");
 
-  static final List<Field<MemoryParts, ?>> ALL =
-      List.of(RESIDENT, PER_REQUEST, HEAP, IDLE_HEAP, ON_HEAP_FULL);
+  static final ObjectShape<MemoryParts> SHAPE =
+      ObjectShape.of("memory", MemoryParts.NONE, "")
+          .field(
+              "memory",
+              Shapes.optional(SIZE),
+              MemoryParts::resident,
+              "Resident memory of an idle instance on a machine; a pod has that of its image (default: 128MiB).")
+          .field(
+              "requestMemory",
+              Shapes.optional(Scalars.size(1L << 10, 1L << 30)),
+              MemoryParts::perRequest,
+              "Memory that a request holds while it is in progress (default: 256KiB, of which 16KiB are in the heap).")
+          .with(HEAP)
+          .field(
+              "idleHeap",
+              Shapes.optional(SIZE),
+              MemoryParts::idleHeap,
+              "Live data in the heap of an idle instance (default: 16MiB).")
+          .field(
+              "onHeapFull",
+              Shapes.optional(Shapes.choice(List.of(Heap.OnFull.values()), Heap.OnFull::label)),
+              MemoryParts::onHeapFull,
+              "Whether a process with a full heap exits, or keeps running without answering (default: exit).")
+          .makeRecord();
 
   private MemoryTable() {}
 
-  static MemoryParts parts(Values values) {
-    return new MemoryParts(
-        values.get(RESIDENT),
-        values.get(PER_REQUEST),
-        values.get(HEAP),
-        values.get(IDLE_HEAP),
-        values.get(ON_HEAP_FULL));
-  }
-
   /** Rejects a heap in which the process could not start. */
   static void checkHeap(Values values, ServiceRuntime runtime) {
-    MemoryParts parts = parts(values).or(runtime.server().memory());
+    MemoryParts parts = SHAPE.from(values).or(runtime.server().memory());
     if (parts.heap().filter(bytes -> bytes <= parts.idleHeapBytes()).isPresent()) {
       values.reject(
           HEAP,

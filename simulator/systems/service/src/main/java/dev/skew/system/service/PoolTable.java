@@ -1,19 +1,13 @@
 package dev.skew.system.service;
 
-import dev.skew.kernel.text.YamlNodes;
 import dev.skew.rehearse.scenario.EitherShape;
 import dev.skew.rehearse.scenario.ObjectShape;
-import dev.skew.rehearse.scenario.Place;
 import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shape;
 import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.world.application.Pool;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.nodes.Node;
 
 /** The fields of a connection pool. */
 final class PoolTable {
@@ -83,42 +77,10 @@ final class PoolTable {
               "Let calls wait instead of fail while a data store refuses connections (default: false).")
           .makeRecord();
 
-  /** A number of connections, or 0 for {@code none}. */
-  private record Size(Shape<Integer> count) implements Shape<Integer> {
-    private static final String WORD = "none";
-
-    @Override
-    public @Nullable Integer read(Node node, Place place, @Nullable Integer base) {
-      if (YamlNodes.isText(node) && YamlNodes.text(node).equals(WORD)) {
-        return 0;
-      }
-      return count.read(node, place, base);
-    }
-
-    @Override
-    public Map<String, Object> schema(Map<String, Object> definitions) {
-      return Map.of("oneOf", List.of(count.schema(definitions), Map.of("const", WORD)));
-    }
-
-    @Override
-    public String description() {
-      return count.description() + ", " + WORD;
-    }
-
-    @Override
-    public String type() {
-      return count.type() + ", `" + WORD + "`";
-    }
-
-    @Override
-    public String write(Integer value) {
-      return value == 0 ? WORD : count.write(value);
-    }
-  }
-
+  /** A map, or a number of connections, which is 0 for {@code none}. */
   static final Shape<PoolParts> POOL =
       new EitherShape<>(
-          new Size(Scalars.count(1, MAX_SIZE)),
+          new OrNone<>(Scalars.count(1, MAX_SIZE), 0, /* endsList= */ false),
           MAP,
           size -> PoolParts.ofSize(Optional.of(size)),
           pool -> pool,

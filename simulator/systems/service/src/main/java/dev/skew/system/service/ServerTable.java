@@ -10,7 +10,6 @@ import dev.skew.world.application.Server;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The fields of a service whose defaults a runtime sets. */
 final class ServerTable {
@@ -115,92 +114,56 @@ final class ServerTable {
           ServerParts::queue,
           "Request queue length. Excess requests are rejected (default: 1000).");
 
-  private static final Field<ServerParts, Optional<Double>> CPU_SHARE =
-      Field.of(
-          "cpuShare",
-          Shapes.optional(Scalars.SHARE),
-          ServerParts::cpuShare,
-          "Percentage of `work` that is CPU time. For the rest, the request waits (default: 100%).");
-
-  private static final Field<ServerParts, HealthParts> HEALTH =
-      Field.of("health", HEALTH_SHAPE, ServerParts::health, "Health endpoint.");
-
-  private static final Field<ServerParts, Optional<Boolean>> SCRAPES_NEED_WORKER =
-      Field.of(
-          "scrapesNeedWorker",
-          Shapes.optional(Scalars.BOOLEAN),
-          ServerParts::scrapesNeedWorker,
-          "Serve metrics with the same workers, so that scrapes fail under saturation (default: false).");
-
-  private static final Field<ServerParts, Optional<Duration>> WORKER_TIMEOUT =
-      Field.of(
-          "workerTimeout",
-          Shapes.optional(TimeLimit.SHAPE),
-          ServerParts::workerTimeout,
-          "Time after which a busy worker is replaced, and its request gets no response (default: none).");
-
-  private static final Field<ServerParts, Optional<Boolean>> TIMES_QUEUE =
-      Field.of(
-          "timesQueue",
-          Shapes.optional(Scalars.BOOLEAN),
-          ServerParts::timesQueue,
-          "Include the wait for a worker in the request durations that the service exports (default: true).");
-
-  private static final Field<ServerParts, Optional<Boolean>> CANCELS_WAITS =
-      Field.of(
-          "cancelsWaits",
-          Shapes.optional(Scalars.BOOLEAN),
-          ServerParts::cancelsWaits,
-          "Fail a request that waits for a pooled connection when its caller gives up (default: false).");
-
-  private static final Field<ServerParts, Optional<Server.Abandoned>> COUNTS_ABANDONED =
-      Field.of(
-          "countsAbandoned",
-          Shapes.optional(
-              Shapes.choice(List.of(Server.Abandoned.values()), Server.Abandoned::label)),
-          ServerParts::countsAbandoned,
-          "How the request metrics count a request whose caller has given up (default: when-finished).");
-  private static final Field<ServerParts, Optional<Boolean>> EVENT_LOOP =
-      Field.of(
-          "eventLoop",
-          Shapes.optional(Scalars.BOOLEAN),
-          ServerParts::eventLoop,
-          "Run all code on one thread, which a release can block (default: false).");
+  static final ObjectShape<ServerParts> SHAPE =
+      ObjectShape.of("server", ServerParts.NONE, "")
+          .with(CONCURRENCY, QUEUE)
+          .field(
+              "cpuShare",
+              Shapes.optional(Scalars.SHARE),
+              ServerParts::cpuShare,
+              "Percentage of `work` that is CPU time. For the rest, the request waits (default: 100%).")
+          .field("health", HEALTH_SHAPE, ServerParts::health, "Health endpoint.")
+          .field(
+              "scrapesNeedWorker",
+              Shapes.optional(Scalars.BOOLEAN),
+              ServerParts::scrapesNeedWorker,
+              "Serve metrics with the same workers, so that scrapes fail under saturation (default: false).")
+          .field(
+              "workerTimeout",
+              Shapes.optional(TimeLimit.SHAPE),
+              ServerParts::workerTimeout,
+              "Time after which a busy worker is replaced, and its request gets no response (default: none).")
+          .field(
+              "timesQueue",
+              Shapes.optional(Scalars.BOOLEAN),
+              ServerParts::timesQueue,
+              "Include the wait for a worker in the request durations that the service exports (default: true).")
+          .field(
+              "cancelsWaits",
+              Shapes.optional(Scalars.BOOLEAN),
+              ServerParts::cancelsWaits,
+              "Fail a request that waits for a pooled connection when its caller gives up (default: false).")
+          .field(
+              "countsAbandoned",
+              Shapes.optional(
+                  Shapes.choice(List.of(Server.Abandoned.values()), Server.Abandoned::label)),
+              ServerParts::countsAbandoned,
+              "How the request metrics count a request whose caller has given up (default: when-finished).")
+          .field(
+              "eventLoop",
+              Shapes.optional(Scalars.BOOLEAN),
+              ServerParts::eventLoop,
+              "Run all code on one thread, which a release can block (default: false).")
+          .include(MemoryTable.SHAPE, ServerParts::memory)
+          .makeRecord();
 
   /** The fields that only an application server has. */
   static final List<Field<ServerParts, ?>> OF_APPLICATIONS =
-      Stream.<Field<ServerParts, ?>>concat(
-              Stream.of(
-                  CPU_SHARE,
-                  HEALTH,
-                  SCRAPES_NEED_WORKER,
-                  WORKER_TIMEOUT,
-                  TIMES_QUEUE,
-                  CANCELS_WAITS,
-                  COUNTS_ABANDONED,
-                  EVENT_LOOP),
-              MemoryTable.ALL.stream().map(field -> field.in(ServerParts::memory)))
+      SHAPE.fields().stream()
+          .filter(field -> !field.equals(CONCURRENCY) && !field.equals(QUEUE))
           .toList();
 
-  static final List<Field<ServerParts, ?>> ALL =
-      Stream.concat(Stream.of(CONCURRENCY, QUEUE), OF_APPLICATIONS.stream()).toList();
-
   private ServerTable() {}
-
-  static ServerParts parts(Values values) {
-    return new ServerParts(
-        values.get(CONCURRENCY),
-        values.get(QUEUE),
-        values.get(CPU_SHARE),
-        values.get(HEALTH),
-        values.get(SCRAPES_NEED_WORKER),
-        values.get(WORKER_TIMEOUT),
-        values.get(TIMES_QUEUE),
-        values.get(CANCELS_WAITS),
-        values.get(COUNTS_ABANDONED),
-        values.get(EVENT_LOOP),
-        MemoryTable.parts(values));
-  }
 
   /** The concurrency, if the entry itself states one. */
   static Optional<Integer> ownConcurrency(Values values) {

@@ -2,7 +2,6 @@ package dev.skew.system.service;
 
 import dev.skew.kernel.text.BundledText;
 import dev.skew.rehearse.scenario.CallGraph.Call;
-import dev.skew.rehearse.scenario.Field;
 import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shapes;
@@ -54,8 +53,6 @@ record ServiceRuntime(
   }
 
   private static List<ServiceRuntime> read() {
-    ObjectShape.Builder<ServerParts> server = ObjectShape.of("server", ServerParts.NONE, "");
-    ServerTable.ALL.forEach(server::with);
     ObjectShape<Heap.Sizing> heap =
         ObjectShape.of("heap", new Heap.Sizing(1, 1L << 40), "")
             .field("share", Scalars.SHARE, Heap.Sizing::share, "")
@@ -63,8 +60,8 @@ record ServiceRuntime(
             .makeRecord();
     ObjectShape<ServiceRuntime> shape =
         ObjectShape.of("runtime", NONE, "")
-            .with(Field.required("name", Scalars.name("a name"), ServiceRuntime::name, ""))
-            .field("service", server.make(ServerTable::parts), ServiceRuntime::server, "")
+            .required("name", Scalars.name("a name"), ServiceRuntime::name, "")
+            .field("service", ServerTable.SHAPE, ServiceRuntime::server, "")
             .field("edge", CallTable.STANDARD, ServiceRuntime::edge, "")
             .field("databaseEdge", CallTable.STANDARD, ServiceRuntime::databaseEdge, "")
             .field("cacheEdge", CallTable.STANDARD, ServiceRuntime::cacheEdge, "")

@@ -116,13 +116,12 @@ final class ServiceTable {
           .make(values -> declared(values, "", ComponentTable.Parts.PLAIN));
 
   private static final ObjectShape<Declared> SERVICE =
-      ComponentTable.addTo(
-              settings(
-                  ObjectShape.of("service", Declared.DEFAULT, "One service.")
-                      .with(NAME.in(Declared::service))),
-              Declared::parts)
+      settings(
+              ObjectShape.of("service", Declared.DEFAULT, "One service.")
+                  .with(NAME.in(Declared::service)))
+          .include(ComponentTable.SHAPE, Declared::parts)
           .check(ServiceTable::checkApplication)
-          .make(values -> declared(values, values.get(NAME), ComponentTable.parts(values)));
+          .make(values -> declared(values, values.get(NAME), ComponentTable.SHAPE.from(values)));
 
   private static final ObjectShape<NameResolution> NAME_RESOLUTION =
       ObjectShape.of("dns", NameResolution.DEFAULT, "How callers resolve names.")
@@ -169,27 +168,24 @@ final class ServiceTable {
               "Dependencies and their settings. A service without endpoints calls them in order."
                   + " Requires graph.")
           .inheriting(values -> List.of(values.get(DEFAULT_EDGE)));
-  private static final Field<Blueprint, Boolean> DEADLINES =
-      Field.of(
-          "deadlines",
-          Scalars.BOOLEAN,
-          Blueprint::deadlines,
-          "Propagate deadlines, so callees skip expired requests.");
-  private static final Field<Blueprint, Boolean> CANCELLATION =
-      Field.of(
-          "cancellation",
-          Scalars.BOOLEAN,
-          Blueprint::cancellation,
-          "Propagate cancellation when a caller abandons a call.");
-  private static final Field<Blueprint, NameResolution> DNS =
-      Field.of("dns", NAME_RESOLUTION, Blueprint::dns, "Name resolution.");
 
   private static final ObjectShape<Blueprint> BLUEPRINT =
       ObjectShape.of("services", TEMPLATE, "Service call graph.")
-          .with(DEFAULT_SERVICE, DEFAULT_EDGE, SERVICES, EDGES, DEADLINES, CANCELLATION, DNS)
+          .with(DEFAULT_SERVICE, DEFAULT_EDGE, SERVICES, EDGES)
+          .field(
+              "deadlines",
+              Scalars.BOOLEAN,
+              Blueprint::deadlines,
+              "Propagate deadlines, so callees skip expired requests.")
+          .field(
+              "cancellation",
+              Scalars.BOOLEAN,
+              Blueprint::cancellation,
+              "Propagate cancellation when a caller abandons a call.")
+          .field("dns", NAME_RESOLUTION, Blueprint::dns, "Name resolution.")
           .unique(SERVICES, Declared::name, "duplicate service \"%s\"; remove one")
           .check(ServiceTable::checkReferences, SERVICES, EDGES)
-          .make(ServiceTable::blueprint);
+          .makeRecord();
 
   static final Shape<CallGraph> GRAPH = new MappedShape<>(BLUEPRINT, ServiceTable::graph);
 
@@ -199,8 +195,7 @@ final class ServiceTable {
   private ServiceTable() {}
 
   private static ObjectShape.Builder<Declared> settings(ObjectShape.Builder<Declared> builder) {
-    builder.with(RUNTIME);
-    ServerTable.ALL.forEach(field -> builder.with(field.in(Declared::server)));
+    builder.with(RUNTIME).include(ServerTable.SHAPE, Declared::server);
     COMMON.forEach(field -> builder.with(field.in(Declared::service)));
     return builder;
   }
@@ -208,7 +203,7 @@ final class ServiceTable {
   /** The defaults for application servers do not apply to other programs. */
   private static Declared declared(Values values, String name, ComponentTable.Parts parts) {
     ServiceRuntime runtime = parts.isApplication() ? values.get(RUNTIME) : ServiceRuntime.NONE;
-    ServerParts stated = ServerTable.parts(values);
+    ServerParts stated = ServerTable.SHAPE.from(values);
     ServerParts server = stated.or(runtime.server());
     Service service =
         new Service(
@@ -226,24 +221,13 @@ final class ServiceTable {
   }
 
   private static void checkApplication(Values values) {
-    if (ComponentTable.parts(values).isApplication()) {
+    if (ComponentTable.SHAPE.from(values).isApplication()) {
       MemoryTable.checkHeap(values, values.get(RUNTIME));
     } else {
       Stream.concat(Stream.of(RUNTIME), ServerTable.OF_APPLICATIONS.stream())
           .filter(values::isGiven)
           .forEach(field -> values.reject(field, "applies only to application servers; remove it"));
     }
-  }
-
-  private static Blueprint blueprint(Values values) {
-    return new Blueprint(
-        values.get(DEFAULT_SERVICE),
-        values.get(DEFAULT_EDGE),
-        values.get(SERVICES),
-        values.get(EDGES),
-        values.get(DEADLINES),
-        values.get(CANCELLATION),
-        values.get(DNS));
   }
 
   private static CallGraph graph(Blueprint given) {
@@ -297,7 +281,7 @@ final class ServiceTable {
 
   private static void checkReferences(Values values) {
     if (values.isGiven(SERVICES)) {
-      new BlueprintCheck(blueprint(values), values.place())
+      new BlueprintCheck(BLUEPRINT.from(values), values.place())
           .run(
               problem -> values.reject(SERVICES, problem),
               problem -> values.reject(EDGES, problem));

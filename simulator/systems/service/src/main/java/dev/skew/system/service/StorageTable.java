@@ -2,11 +2,11 @@ package dev.skew.system.service;
 
 import dev.skew.rehearse.scenario.Field;
 import dev.skew.rehearse.scenario.Located;
+import dev.skew.rehearse.scenario.ObjectShape;
 import dev.skew.rehearse.scenario.Scalars;
 import dev.skew.rehearse.scenario.Shapes;
 import dev.skew.rehearse.scenario.Values;
 import dev.skew.world.application.Storage;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,17 +43,16 @@ final class StorageTable {
           StorageParts::evicts,
           "Make room for writes at maxMemory. Otherwise they fail, as with Redis's `noeviction`.");
 
-  static final List<Field<StorageParts, ?>> ALL = List.of(PART_OF, MAX_MEMORY, EVICTS);
+  static final ObjectShape<StorageParts> SHAPE =
+      ObjectShape.of("storage", StorageParts.NONE, "")
+          .with(PART_OF, MAX_MEMORY, EVICTS)
+          .makeRecord();
 
   private StorageTable() {}
 
-  static StorageParts parts(Values values) {
-    return new StorageParts(values.get(PART_OF), values.get(MAX_MEMORY), values.get(EVICTS));
-  }
-
   static void check(Values values, boolean isCacheOrQueue) {
     if (!isCacheOrQueue) {
-      ALL.stream()
+      SHAPE.fields().stream()
           .filter(values::isGiven)
           .forEach(field -> values.reject(field, "applies only to caches and queues; remove it"));
     } else if (values.get(PART_OF).isPresent()) {

@@ -2,6 +2,8 @@ package dev.skew.world.service;
 
 import static dev.skew.kernel.Checks.check;
 
+import dev.skew.kernel.text.Keyword;
+
 /**
  * The count-based circuit breaker of resilience4j ({@code CircuitBreakerStateMachine}, version 2).
  * It opens when the failure rate of recent calls reaches a threshold, rejects calls while open, and
@@ -26,21 +28,10 @@ public final class CircuitBreaker {
   }
 
   /** The current state of a breaker. */
-  public enum State {
-    CLOSED("closed"),
-    OPEN("open"),
-    HALF_OPEN("half-open");
-
-    private final String label;
-
-    State(String label) {
-      this.label = label;
-    }
-
-    /** The name in traces. */
-    public String label() {
-      return label;
-    }
+  public enum State implements Keyword {
+    CLOSED,
+    OPEN,
+    HALF_OPEN
   }
 
   /** The control mode: resilience4j's normal states, {@code DISABLED} or {@code FORCED_OPEN}. */
