@@ -1,7 +1,7 @@
 package dev.skew.observe.lint;
 
+import dev.skew.kernel.Searches;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.Durations;
@@ -26,7 +26,7 @@ final class BackOffCheck implements RuleLint.Check {
           "(?i).*((many|multiple|several).?(pods|containers)|mass|storm|widespread|cluster.?wide).*");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     if (!(rule instanceof Rule.Alerting alert) || findings.cannotFire()) {
       return;
     }
@@ -140,17 +140,9 @@ final class BackOffCheck implements RuleLint.Check {
   /** The fewest restarts in the window, up to a limit, with which the alert can have a result. */
   private static long restartsNeeded(
       Expr expression, Expr counted, double perRestart, long limit, FindingCollector findings) {
-    long low = 0;
-    long high = limit;
-    while (low < high) {
-      long middle = (low + high) / 2;
-      if (canFire(expression, counted, middle * perRestart, findings)) {
-        high = middle;
-      } else {
-        low = middle + 1;
-      }
-    }
-    return low;
+    return Searches.partitionPoint(
+        Math.toIntExact(limit),
+        count -> !canFire(expression, counted, count * perRestart, findings));
   }
 
   /** Whether the threshold is zero, so that a longer window leaves its meaning unchanged. */

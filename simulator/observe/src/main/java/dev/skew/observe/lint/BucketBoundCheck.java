@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -13,7 +12,7 @@ final class BucketBoundCheck implements RuleLint.Check {
   private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     LintContext context = findings.context();
     if (context.server().normalizesBounds() == ServerFacts.Holds.NO) {
       return;

@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.lint.KnownMetric.Property;
 import dev.skew.observe.promql.BinaryOperator;
@@ -22,7 +21,7 @@ final class ConditionCheck implements RuleLint.Check {
   static final List<String> ABSENCE = List.of("absent", "absent_over_time");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     Expr expression = rule.expression();
     ValueType type = PromqlEngine.typeOf(expression);
     if (type == ValueType.MATRIX || type == ValueType.STRING) {

@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
@@ -31,7 +30,7 @@ final class CounterCheck implements RuleLint.Check {
           ".*_((errors?|failures?|failed|success|requests|timeouts)_total|seconds_bucket)");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     ExprTrees.walk(rule.expression(), Call.class)
         .filter(each -> ExprTrees.isCall(each, RATES))
         .forEach(each -> checkRate(each, findings));

@@ -52,7 +52,7 @@ final class DuplicateAlerts {
   }
 
   /** Reports a rule if it is a duplicate. */
-  static void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  static void inspect(Rule rule, FindingCollector findings) {
     Rule original = findings.context().duplicates().originals.get(rule);
     Problem place = original == null ? null : ProblemLocator.of(original).problem("expr", 0, "");
     if (place != null) {

@@ -1,6 +1,7 @@
 package dev.skew.observe.lint;
 
 import dev.skew.kernel.text.Problem;
+import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.ExprEdits;
@@ -13,6 +14,7 @@ final class FindingCollector {
 
   private final Expr expression;
   private final Expr reader;
+  private final RuleGroup group;
   private final ProblemLocator locator;
   private final LintContext context;
   private final List<Finding> findings = new ArrayList<>();
@@ -22,15 +24,21 @@ final class FindingCollector {
    *
    * @param reader that expression, or that of an alert that reads it; effects refer to it
    */
-  FindingCollector(Expr expression, Expr reader, ProblemLocator locator, LintContext context) {
+  FindingCollector(
+      Expr expression, Expr reader, RuleGroup group, ProblemLocator locator, LintContext context) {
     this.expression = expression;
     this.reader = reader;
+    this.group = group;
     this.locator = locator;
     this.context = context;
   }
 
   List<Finding> all() {
     return findings;
+  }
+
+  RuleGroup group() {
+    return group;
   }
 
   LintContext context() {

@@ -11,7 +11,8 @@ import dev.skew.observe.promql.Durations;
 final class ForDurationCheck implements RuleLint.Check {
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
+    RuleGroup group = findings.group();
     if (!(rule instanceof Rule.Alerting alerting)
         || alerting.forMillis() == 0
         || !findings.context().server().usesIntervalOf(group)) {

@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -25,7 +24,7 @@ final class GaugeCheck implements RuleLint.Check {
   private static final Pattern ABOUT_PEAK = Pattern.compile("(?i).*(peak|water|max.?us).*");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     if (!(rule instanceof Rule.Alerting) || findings.cannotFire()) {
       return;
     }

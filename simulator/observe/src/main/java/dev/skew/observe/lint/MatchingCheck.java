@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -34,7 +33,7 @@ final class MatchingCheck implements RuleLint.Check {
       "aggregate both operands by the same labels, or match on the labels that they share";
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     for (Binary binary : ExprTrees.walk(rule.expression(), Binary.class).toList()) {
       flaw(binary, findings.context())
           .map(

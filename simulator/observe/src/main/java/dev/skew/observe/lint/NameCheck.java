@@ -2,7 +2,6 @@ package dev.skew.observe.lint;
 
 import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -82,7 +81,7 @@ final class NameCheck implements RuleLint.Check {
   }
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     if (!(rule instanceof Rule.Alerting alert)) {
       return;
     }

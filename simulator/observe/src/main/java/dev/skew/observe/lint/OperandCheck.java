@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class OperandCheck implements RuleLint.Check {
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     for (Binary binary : ExprTrees.walk(rule.expression(), Binary.class).toList()) {
       checkPrecedence(binary, findings);
       checkSubtractedPart(binary, findings);

@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.Optional;
@@ -12,7 +11,7 @@ final class OptInCheck implements RuleLint.Check {
   private static final LintKind CHECK = LintKind.OPT_IN_METRIC;
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     LintContext context = findings.context();
     boolean noticesAbsence =
         ExprTrees.walk(rule.expression(), Expr.Call.class)

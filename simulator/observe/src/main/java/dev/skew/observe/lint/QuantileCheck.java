@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.Aggregate;
@@ -17,7 +16,7 @@ final class QuantileCheck implements RuleLint.Check {
   private static final List<String> QUANTILE = List.of("histogram_quantile");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     for (Call call : ExprTrees.walk(rule.expression(), Call.class).toList()) {
       if (ExprTrees.isCall(call, QUANTILE)) {
         flaw(call, findings.context())

@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -15,7 +14,7 @@ final class RangeCheck implements RuleLint.Check {
   private static final double LOWEST_PERCENTAGE = 50;
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     RangeAnalysis ranges = findings.context().ranges();
     for (Binary binary : ExprTrees.walk(rule.expression(), Binary.class).toList()) {
       if (binary.operator().isSet() && ranges.isContradiction(binary)) {

@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Trait.Removal;
 import dev.skew.observe.lint.Trait.Successor;
 import dev.skew.observe.promql.Expr;
@@ -19,7 +18,7 @@ final class RemovedCheck implements RuleLint.Check {
   private static final LintKind CHECK = LintKind.REMOVED_METRIC;
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     List<VectorSelector> all = ExprTrees.walk(rule.expression(), VectorSelector.class).toList();
     checkMetrics(rule.expression(), all, findings);
     checkLabels(rule.expression(), all, findings);

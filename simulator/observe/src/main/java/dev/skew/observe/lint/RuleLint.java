@@ -46,7 +46,7 @@ public final class RuleLint {
 
   interface Check {
 
-    void inspect(Rule rule, RuleGroup group, FindingCollector findings);
+    void inspect(Rule rule, FindingCollector findings);
   }
 
   /**
@@ -123,9 +123,10 @@ public final class RuleLint {
         new FindingCollector(
             expression,
             expression,
+            group,
             ProblemLocator.of(text),
             new LintContext(scrapeMillis, List.of(group), List.of()));
-    QUERY_CHECKS.forEach(check -> check.inspect(query, group, findings));
+    QUERY_CHECKS.forEach(check -> check.inspect(query, findings));
     return findings.all();
   }
 
@@ -134,8 +135,8 @@ public final class RuleLint {
       List<Check> checks, Rule rule, RuleGroup group, Rule reader, LintContext context) {
     FindingCollector findings =
         new FindingCollector(
-            rule.expression(), reader.expression(), ProblemLocator.of(rule), context);
-    checks.forEach(check -> check.inspect(rule, group, findings));
+            rule.expression(), reader.expression(), group, ProblemLocator.of(rule), context);
+    checks.forEach(check -> check.inspect(rule, findings));
     return findings.all();
   }
 }

@@ -2,7 +2,6 @@ package dev.skew.observe.lint;
 
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.lint.KnownMetric.Property;
 import dev.skew.observe.promql.Expr;
@@ -48,7 +47,7 @@ final class SelectorCheck implements RuleLint.Check {
   private static final int MIN_LETTERS_FOR_TYPO = 6;
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     Set<VectorSelector> reported = new HashSet<>(); // never iterated
     for (VectorSelector selector :
         ExprTrees.walk(rule.expression(), VectorSelector.class).toList()) {

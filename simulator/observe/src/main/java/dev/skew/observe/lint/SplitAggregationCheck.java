@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.Set;
 final class SplitAggregationCheck implements RuleLint.Check {
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     List<Aggregate> aggregates =
         ExprTrees.walk(rule.expression(), Aggregate.class)
             .filter(

@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
@@ -21,7 +20,7 @@ final class StatusCodeCheck implements RuleLint.Check {
   private static final Pattern STATUS = Pattern.compile("[45]\\d\\d");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     if (!(rule instanceof Rule.Alerting alert)) {
       return;
     }

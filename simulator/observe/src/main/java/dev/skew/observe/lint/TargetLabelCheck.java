@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.Expr.Aggregate;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.List;
@@ -30,7 +29,7 @@ final class TargetLabelCheck implements RuleLint.Check {
           "node");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     ExprTrees.walk(rule.expression(), Aggregate.class)
         .filter(aggregate -> !aggregate.grouping().isWithout())
         .forEach(aggregate -> inspect(aggregate, findings));

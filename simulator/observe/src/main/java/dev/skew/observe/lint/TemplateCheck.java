@@ -2,7 +2,6 @@ package dev.skew.observe.lint;
 
 import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +26,7 @@ final class TemplateCheck implements RuleLint.Check {
   private record Use(String key, YamlValue template, int offset, String label, boolean isPrinted) {}
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     if (rule instanceof Rule.Alerting alert) {
       checkValue(alert, findings);
       checkLabels(alert, findings);

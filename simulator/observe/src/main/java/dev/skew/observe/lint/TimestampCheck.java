@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
@@ -23,7 +22,7 @@ final class TimestampCheck implements RuleLint.Check {
   private static final Range DATES = Range.of(1e9, 4e9, "");
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     for (Binary binary : ExprTrees.walk(rule.expression(), Binary.class).toList()) {
       if (binary.operator().isComparison() || binary.operator() == BinaryOperator.SUBTRACT) {
         checkUnits(binary, findings);

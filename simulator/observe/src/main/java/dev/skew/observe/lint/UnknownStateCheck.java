@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
@@ -15,7 +14,7 @@ import java.util.stream.Stream;
 final class UnknownStateCheck implements RuleLint.Check {
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     LintContext context = findings.context();
     if (!(rule instanceof Rule.Alerting)) {
       return;

@@ -1,7 +1,6 @@
 package dev.skew.observe.lint;
 
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
@@ -26,7 +25,7 @@ final class WindowCheck implements RuleLint.Check {
   private static final int RECOMMENDED_SCRAPES = 4;
 
   @Override
-  public void inspect(Rule rule, RuleGroup group, FindingCollector findings) {
+  public void inspect(Rule rule, FindingCollector findings) {
     for (Expr each : ExprTrees.walk(rule.expression()).toList()) {
       if (each instanceof Call call && lacksSecondStep(call, findings.context())) {
         reportSubquery(call, findings);

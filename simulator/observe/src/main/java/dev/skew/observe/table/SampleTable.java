@@ -4,14 +4,12 @@ import static dev.skew.observe.table.TableSchema.real;
 import static dev.skew.observe.table.TableSchema.text;
 import static dev.skew.observe.table.TableSchema.time;
 
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import dev.skew.kernel.SimTime;
-import dev.skew.observe.telemetry.Labels;
+import dev.skew.kernel.text.JsonText;
 import dev.skew.observe.telemetry.Samples;
 import dev.skew.observe.telemetry.Series;
 import dev.skew.observe.telemetry.SeriesSource;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** All samples of a monitoring system as a table, ordered by series. */
 public record SampleTable(SeriesSource source) implements Table {
@@ -41,7 +39,7 @@ public record SampleTable(SeriesSource source) implements Table {
     Samples samples = new Samples();
     for (Series series : source.select(List.of(), Long.MIN_VALUE, Long.MAX_VALUE)) {
       String metric = series.labels().metric();
-      String labels = json(series.labels().withoutName());
+      String labels = JsonText.of(series.labels().withoutName().toMap());
       samples.clear();
       series.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
       for (int i = 0; i < samples.size(); i++) {
@@ -54,15 +52,5 @@ public record SampleTable(SeriesSource source) implements Table {
         sink.endRow();
       }
     }
-  }
-
-  private static String json(Labels labels) {
-    return labels.toMap().entrySet().stream()
-        .map(label -> quoted(label.getKey()) + ':' + quoted(label.getValue()))
-        .collect(Collectors.joining(",", "{", "}"));
-  }
-
-  private static String quoted(String text) {
-    return '"' + String.valueOf(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
   }
 }

@@ -23,7 +23,7 @@ public sealed interface Mitigation extends Fault {
   record ClientTimeout(String workload, double factor) implements Mitigation {
 
     public ClientTimeout {
-      checkFactor(factor);
+      Ranges.between("factor", factor, 1, 1000);
     }
   }
 
@@ -31,7 +31,7 @@ public sealed interface Mitigation extends Fault {
   record StoreTimeout(double factor) implements Mitigation {
 
     public StoreTimeout {
-      checkFactor(factor);
+      Ranges.between("factor", factor, 1, 1000);
     }
   }
 
@@ -40,10 +40,6 @@ public sealed interface Mitigation extends Fault {
 
   /** Ends cordons of nodes. */
   record Uncordon() implements Mitigation {}
-
-  private static void checkFactor(double factor) {
-    Ranges.between("factor", factor, 1, 1000);
-  }
 
   /**
    * An active mitigation.

@@ -3,7 +3,6 @@ package dev.skew.system.service;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.scenario.Located;
 import dev.skew.rehearse.scenario.Place;
-import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.system.service.Blueprint.Declared;
 import dev.skew.system.service.Blueprint.Edge;
@@ -81,16 +80,11 @@ final class BlueprintCheck {
             || parts.messageQueue().isPresent()
             || parts.external().isPresent()
             || !parts.probes().isEmpty();
-    if (needsMachine && isPlaced(service.name(), scope)) {
+    if (needsMachine && ServicePlan.isPlaced(service.name(), scope)) {
       report.accept(
           "cannot have %s run as a workload: stateful and external services, queues and probers need { role: %s, service: %s } in topology.nodes"
               .formatted(service.name(), ServiceSystem.ROLE, service.name()));
     }
-  }
-
-  private static boolean isPlaced(String service, FaultScope scope) {
-    return Placed.ofRole(ServiceSystem.ROLE, scope).stream()
-        .anyMatch(each -> each.program().equals(service));
   }
 
   private static long machinesOf(String service, FaultScope scope) {
@@ -109,10 +103,10 @@ final class BlueprintCheck {
     }
     place.later(
         scope -> {
-          if (machinesOf(role.name(), scope) > 0 || isPlaced(role.name(), scope)) {
+          if (machinesOf(role.name(), scope) > 0 || ServicePlan.isPlaced(role.name(), scope)) {
             host.reject(
                 "%s runs on the nodes of %s; remove its own".formatted(role.name(), host.value()));
-          } else if (isPlaced(host.value(), scope)) {
+          } else if (ServicePlan.isPlaced(host.value(), scope)) {
             host.reject(
                 "a server with several roles cannot run as a workload; use { role: %s, service: %s } in topology.nodes"
                     .formatted(ServiceSystem.ROLE, host.value()));

@@ -5,7 +5,6 @@ import dev.skew.world.application.Conditions;
 import dev.skew.world.application.Defect;
 import dev.skew.world.application.Kind;
 import dev.skew.world.fault.Fault;
-import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.Refusal;
 import dev.skew.world.fault.spi.Arguments;
 import dev.skew.world.fault.spi.FaultClass;
@@ -49,20 +48,14 @@ record Flaws(
   private static final Flag<Double> FAIL =
       Flag.probability("fail", 0.0, "fraction of requests that fail");
   private static final Flag<Long> LEAK_MEMORY =
-      new Flag<>(
-          "leak-memory",
-          "SIZE",
-          Quantities::size,
-          bytes -> bytes == 0 ? "0B" : Quantities.size(bytes),
-          0L,
-          "memory that each request leaks");
+      Flag.size("leak-memory", 0L, "memory that each request leaks");
   private static final Flag<Double> LEAK_CONNECTIONS =
       Flag.probability(
           "leak-connections", 0.0, "fraction of calls that do not return their connection");
   private static final Flag<Integer> CALLS = Flag.count("calls", 1, "times that each call is made");
   private static final Flag<Optional<Defect.Mistake>> WRONG =
-      ServiceFlags.optionalChoice(
-          "wrong", Defect.Mistake.values(), "setting of the calls that is wrong");
+      Flag.choice("wrong", Defect.Mistake.values(), null, "setting of the calls that is wrong")
+          .optional();
   private static final Flag<String> ENDPOINT =
       ServiceFlags.endpoint(
           "", "affected endpoint, job or route, such as 'POST /orders' (default: all)");

@@ -1,10 +1,8 @@
 package dev.skew.system.service;
 
-import dev.skew.kernel.text.Keyword;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.spi.Flag;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -85,18 +83,6 @@ final class ServiceFlags {
       throw new IllegalArgumentException("must be positive, got " + text);
     }
     return value;
-  }
-
-  static <E extends Keyword> Flag<Optional<E>> optionalChoice(
-      String name, E[] values, String help) {
-    Flag<E> choice = Flag.choice(name, values, null, help);
-    return new Flag<>(
-        name,
-        choice.value(),
-        choice.read().andThen(Optional::of),
-        value -> value.map(Keyword::label).orElse(""),
-        Optional.empty(),
-        help);
   }
 
   /** A flag that names an endpoint, job or route; a null fallback makes it required. */

@@ -193,4 +193,10 @@ final class ServicePlan {
         cache.capacity(),
         cache.deleteOnError());
   }
+
+  /** Whether a service runs as a workload. */
+  static boolean isPlaced(String service, FaultScope scope) {
+    return Placed.ofRole(ServiceSystem.ROLE, scope).stream()
+        .anyMatch(each -> each.program().equals(service));
+  }
 }

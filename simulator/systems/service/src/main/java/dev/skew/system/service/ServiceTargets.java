@@ -248,12 +248,8 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
 
   /** Whether a slowdown adds CPU time, unless it says that it waits. */
   private boolean worksOnCpus(String service) {
-    return isPlaced(service) || MachineProcessor.isUsed(services.model(), services.kindOf(service));
-  }
-
-  private boolean isPlaced(String service) {
-    return Placed.ofRole(ServiceSystem.ROLE, scope).stream()
-        .anyMatch(each -> each.program().equals(service));
+    return ServicePlan.isPlaced(service, scope)
+        || MachineProcessor.isUsed(services.model(), services.kindOf(service));
   }
 
   /** The arguments by which kubectl finds a service. */

@@ -52,8 +52,7 @@ final class FaultTracker {
   }
 
   void recordRejection(String entry, FaultCommand command, Reason reason) {
-    record(
-        new FaultEvent.Refused(entry, command, reason), FaultAuditEntry.Kind.REJECTED, List.of());
+    record(new FaultEvent.Refused(entry, command, reason));
   }
 
   boolean hasDisruptiveFault() {
@@ -99,8 +98,8 @@ final class FaultTracker {
     }
   }
 
-  private void record(FaultEvent event, FaultAuditEntry.Kind kind, List<NodeId> nodes) {
-    auditLog.add(new FaultAuditEntry(queue.nowNanos(), kind, event.entry(), event.line(), nodes));
+  private void record(FaultEvent event) {
+    FaultAuditEntry.fromTrace(queue.nowNanos(), event).ifPresent(auditLog::add);
     trace.record(event);
   }
 
@@ -126,10 +125,7 @@ final class FaultTracker {
       }
       FaultCommand command = injection.command();
       if (!fault.isRead()) {
-        record(
-            new FaultEvent.Injected(injection.entry(), command, nodes()),
-            FaultAuditEntry.Kind.INJECTED,
-            nodes());
+        record(new FaultEvent.Injected(injection.entry(), command, nodes()));
       }
       if (type.staysActive(command)) {
         activate();
@@ -242,10 +238,7 @@ final class FaultTracker {
     }
 
     private void recordEnd() {
-      record(
-          new FaultEvent.Cleared(injection.entry(), injection.command(), nodes()),
-          FaultAuditEntry.Kind.CLEARED,
-          nodes());
+      record(new FaultEvent.Cleared(injection.entry(), injection.command(), nodes()));
     }
 
     @Override
