@@ -81,6 +81,27 @@ class ProjectParityIT {
   }
 
   @Test
+  void aDirectoryOfUnloadedRulesPagesNobodyAndAServerSaysWhy() throws IOException {
+    new RandomProject("orders", "ops/paging.yml", false, RandomProject.Receiver.PAGER)
+        .writeTo(root());
+    String rules = "--rules=" + root().resolve("ops");
+
+    assertThat(runPages(rules)).isFalse();
+    assertThat(runPages(root().resolve("scenario.yaml").toString(), rules)).isFalse();
+    assertThat(sandbox("").notes()).contains("some alerts page nobody");
+  }
+
+  @Test
+  void aLoadedRuleFileThatTheProjectDoesNotListIsNamed() throws IOException {
+    new RandomProject("orders", "alerts.yml", false, RandomProject.Receiver.PAGER).writeTo(root());
+    assertThat(type("run").err()).doesNotContain("does not list");
+
+    Files.copy(root().resolve("alerts.yml"), root().resolve("new-rules.yml"));
+
+    assertThat(type("run").err()).contains("new-rules.yml, which skew-project.yaml does not list");
+  }
+
+  @Test
   void aCommandThatIgnoresTheProjectSaysSo() throws IOException {
     RandomProject.of(2).writeTo(root());
     String system = root().resolve("scenario.yaml").toString();

@@ -71,7 +71,7 @@ public record IncidentReport(
    * What the request drafted, compared and answered. Takes the file to which the draft was written;
    * without one, only its metrics and causes are described.
    */
-  public Document results(Optional<Path> draftFile) {
+  public Document results(Optional<Path> draftFile, String runOptions) {
     List<Block> blocks = new ArrayList<>();
     draft.ifPresent(each -> blocks.addAll(each.blocks(draftFile.isPresent())));
     if (comparison.isPresent()) {
@@ -81,12 +81,12 @@ public record IncidentReport(
     }
     analyzed.ifPresent(each -> blocks.addAll(new AnswerSections(each, answers).all()));
     comparison.ifPresent(each -> blocks.addAll(each.footer()));
-    return new Document("Incident", opening(draftFile).build(), blocks);
+    return new Document("Incident", opening(draftFile, runOptions).build(), blocks);
   }
 
-  private IncidentOpening opening(Optional<Path> draftFile) {
+  private IncidentOpening opening(Optional<Path> draftFile, String runOptions) {
     IncidentOpening opening = new IncidentOpening();
-    draft.ifPresent(each -> draftFile.ifPresent(file -> opening.draft(file, each)));
+    draft.ifPresent(each -> draftFile.ifPresent(file -> opening.draft(file, each, runOptions)));
     draft.filter(each -> each.listsAllCauses() && draftFile.isEmpty()).ifPresent(opening::causes);
     if (comparison.isPresent()) {
       comparison.get().check().ifPresentOrElse(opening::check, opening::unchecked);

@@ -99,6 +99,6 @@ public final class TestIncidents {
   }
 
   public static String text(IncidentReport report) {
-    return WrappedText.joined(TerminalWriter.text(report.results(Optional.empty())));
+    return WrappedText.joined(TerminalWriter.text(report.results(Optional.empty(), "")));
   }
 }

@@ -173,6 +173,21 @@ public record Project(
     return rules.stream().anyMatch(each -> contains(each, path));
   }
 
+  /** Whether a path is among its rules, or is a directory that holds some of them. */
+  boolean sharesRulesWith(Path path) {
+    return hasRules(path) || rules.stream().anyMatch(each -> contains(path, each));
+  }
+
+  /** Whether a file is not among its rules, but in the directory of one of its rule files. */
+  boolean isUnlistedBesideRules(Path file) {
+    return !hasRules(file)
+        && rules.stream()
+            .anyMatch(
+                each ->
+                    absolute(each).equals(absolute(file).resolveSibling(each.getFileName()))
+                        && Files.isRegularFile(each));
+  }
+
   /** Whether a path is one of its {@link #files} or runbooks, or is below one. */
   boolean has(Path path) {
     return Stream.concat(files().paths().stream(), runbooks.stream())

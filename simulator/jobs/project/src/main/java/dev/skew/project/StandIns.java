@@ -20,7 +20,10 @@ record StandIns(Project project, NamedFiles inUse, Optional<SourceText> routing)
 
   List<RepositoryFile> applyTo(List<RepositoryFile> files) {
     Map<Path, Supplier<String>> replacements = replacements();
-    List<Path> candidates = inUse.paths().stream().filter(each -> !project.has(each)).toList();
+    List<Path> candidates =
+        inUse.paths().stream()
+            .filter(each -> !project.has(each) && !project.sharesRulesWith(each))
+            .toList();
     return files.stream()
         .filter(file -> candidates.stream().noneMatch(each -> Project.contains(each, pathOf(file))))
         .map(

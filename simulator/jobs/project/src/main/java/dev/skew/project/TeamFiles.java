@@ -56,7 +56,7 @@ public final class TeamFiles {
     return new TeamFiles(named.or(project.files()), Optional.of(project), true, List.of());
   }
 
-  /** The same with the project's runbooks, for a command that puts someone on call. */
+  /** The completed files and the project's runbooks, for a command that puts someone on call. */
   public static TeamFiles forOnCall(Project project, NamedFiles named) {
     return new TeamFiles(named.or(project.files()), Optional.of(project), true, project.runbooks());
   }
@@ -150,7 +150,7 @@ public final class TeamFiles {
   private Optional<Project> auditedProject() {
     return project
         .filter(each -> !each.monitoring().isEmpty() && !inUse.rules().isEmpty())
-        .filter(each -> isCompleted || inUse.rules().stream().anyMatch(each::hasRules));
+        .filter(each -> isCompleted || inUse.rules().stream().anyMatch(each::sharesRulesWith));
   }
 
   /** The files and directories of the project's monitoring; none unless its audit applies. */
@@ -191,7 +191,24 @@ public final class TeamFiles {
     return start
         + "this project's "
         + InputFiles.listing(own)
-        + (isAudited ? ", with its audit" : "");
+        + (isAudited ? ", with its audit" : "")
+        + describeUnlisted(used);
+  }
+
+  /** A rule file that was added after the manifest was written is audited, but not simulated. */
+  private String describeUnlisted(Project used) {
+    if (!inUse.rules().equals(used.rules())) {
+      return "";
+    }
+    List<Path> unlisted =
+        audit().report().stream()
+            .flatMap(report -> report.loadedRuleFiles(monitoring()).stream())
+            .filter(used::isUnlistedBesideRules)
+            .toList();
+    return unlisted.isEmpty()
+        ? ""
+        : "; not using %s, which %s does not list under rules"
+            .formatted(InputFiles.listing(unlisted), Project.MANIFEST);
   }
 
   private String describeDisuse(Project unused) {
@@ -221,10 +238,6 @@ public final class TeamFiles {
     if (isCompleted && inUse.rules().isEmpty()) {
       messages.note("this project has no alert rules, so the alerts are Skew's built-in ones");
     }
-    audit().unsent().entries().stream()
-        .flatMap(each -> each.whyUnsent().stream())
-        .distinct()
-        .limit(InputFiles.MAX_LISTED)
-        .forEach(reason -> messages.warn("some alerts page nobody; see skew audit: " + reason));
+    audit().unsent().warnings(InputFiles.MAX_LISTED).forEach(messages::warn);
   }
 }

@@ -27,6 +27,7 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.document.Limit;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -79,6 +80,20 @@ public record WiringReport(Audit audit, List<RuleUnit> units) {
 
   List<Rule.Alerting> alerts() {
     return units.stream().flatMap(unit -> unit.alerts().stream()).toList();
+  }
+
+  /** The locations of the audited files from which a server loads an alert. */
+  List<Path> loadedRuleFiles(List<RepositoryFile> audited) {
+    List<String> names =
+        audit.alerts().stream()
+            .filter(each -> each.loaded().answer() == Answer.YES)
+            .map(each -> each.alert().origin().source())
+            .distinct()
+            .toList();
+    return audited.stream()
+        .filter(each -> names.contains(each.name()))
+        .flatMap(each -> each.location().stream())
+        .toList();
   }
 
   public boolean hasErrors() {

@@ -20,6 +20,16 @@ public record UnsentRules(List<Entry> entries) {
 
   public static final UnsentRules NONE = new UnsentRules(List.of());
 
+  /** A warning for each of the first few reasons for which alerts are not sent. */
+  public List<String> warnings(int limit) {
+    return entries.stream()
+        .flatMap(each -> each.whyUnsent().stream())
+        .distinct()
+        .limit(limit)
+        .map(reason -> "some alerts page nobody; see skew audit: " + reason)
+        .toList();
+  }
+
   /** What tells rules of one name apart. */
   public record Definition(Map<String, String> labels, String expression, long forMillis) {
     public static Definition of(Rule.Alerting rule) {

@@ -48,13 +48,13 @@ public final class MonitoringOptions {
       names = "--rules",
       paramLabel = "FILE",
       description =
-          "Prometheus rule file, directory or built-in name. Repeatable (default: the built-in rules).")
+          "Prometheus rule file, directory or built-in name. Repeatable (default: the project's, or built-in rules).")
   private List<Path> rules = List.of();
 
   @Option(
       names = {"--routing", "--alertmanager"},
       paramLabel = "FILE",
-      description = "Alertmanager configuration (default: route by severity).")
+      description = "Alertmanager configuration (default: the project's, or route by severity).")
   private @Nullable Path routing;
 
   @Mixin private ProfileOption profile = new ProfileOption();

@@ -315,7 +315,7 @@ public final class ImportCommand extends CliCommand {
     } else if (output.isDrill()) {
       console.print(DraftSections.drill(output.file().orElseThrow()));
     } else {
-      console.print(report.results(output.file()));
+      console.print(report.results(output.file(), options.arguments()));
       console.print(filesUsed);
     }
     return report;

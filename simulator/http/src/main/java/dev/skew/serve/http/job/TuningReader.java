@@ -107,7 +107,7 @@ public record TuningReader(
         request,
         new JobOrder(
             JsonText.of(stored),
-            monitoring.notes().with(request.notes()),
+            monitoring.notes().with(selection.files().notes()).with(request.notes()),
             JobResponses.parallelRuns(body.jobs)),
         new TuningTask.Options(
             monitoring.files().sources(),

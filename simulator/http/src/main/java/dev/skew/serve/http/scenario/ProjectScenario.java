@@ -1,7 +1,9 @@
 package dev.skew.serve.http.scenario;
 
 import dev.skew.observe.pager.UnsentComments;
+import dev.skew.observe.pager.UnsentRules;
 import dev.skew.project.TeamFiles;
+import dev.skew.runs.input.InputFiles;
 import dev.skew.runs.input.InputMessages;
 import dev.skew.runs.input.ScenarioFile;
 import dev.skew.serve.http.routing.HttpProblem;
@@ -38,22 +40,27 @@ public record ProjectScenario(String name, String text, DrillFiles files) {
     if (given.routing() == null && !files.routing().isEmpty()) {
       used.add("routing");
     }
+    List<String> notes =
+        new ArrayList<>(List.of("using this project's " + String.join(", ", used)));
+    if (usesRules || given.routing() == null) {
+      notes.addAll(unsentRules().warnings(InputFiles.MAX_LISTED));
+    }
     return new MonitoringRequest(
         usesRules ? RuleField.of(files.rules()) : given.rules(),
         either(usesRules ? withAudit(given.routing()) : given.routing(), files.routing()),
         either(given.profile(), files.profile()),
         given.runbooks() == null ? files.runbooks() : given.runbooks(),
         given.dashboards() == null ? files.dashboards() : given.dashboards(),
-        List.of("using this project's " + String.join(", ", used)));
+        notes);
   }
 
   /** Another routing does not deliver the alerts that Prometheus never sends. */
   private @Nullable String withAudit(@Nullable String routing) {
-    return routing == null
-        ? null
-        : HttpProblem.parseFile(
-            "routing",
-            () -> UnsentComments.addTo(routing, UnsentComments.in(name, files.routing())));
+    return routing == null ? null : UnsentComments.addTo(routing, unsentRules());
+  }
+
+  private UnsentRules unsentRules() {
+    return HttpProblem.parseFile("routing", () -> UnsentComments.in(name, files.routing()));
   }
 
   private static @Nullable String either(@Nullable String given, String own) {

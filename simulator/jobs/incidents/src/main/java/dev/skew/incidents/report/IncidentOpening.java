@@ -23,7 +23,12 @@ public final class IncidentOpening {
 
   private final Opening opening = new Opening();
 
-  public void draft(Path file, DraftReport report) {
+  /**
+   * Adds the opening of a draft that was written.
+   *
+   * @param runOptions the options that give a run the monitoring that the import used
+   */
+  public void draft(Path file, DraftReport report, String runOptions) {
     Draft draft = report.draft();
     boolean hasFault = draft.kind() != ReplayKind.NONE;
     int commands = report.stepsWithCommand().size();
@@ -42,7 +47,7 @@ public final class IncidentOpening {
     if (hasFault) {
       opening.step(
           "Review the assumptions, then run the replay:",
-          "skew run " + DisplayText.quoted(file.toString()));
+          "skew run " + DisplayText.quoted(file.toString()) + runOptions);
     } else {
       opening.result(Paint.BAD, "It does not reproduce the incident, so its run fails.");
     }

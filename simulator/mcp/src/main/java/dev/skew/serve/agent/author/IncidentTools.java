@@ -52,7 +52,7 @@ record IncidentTools(Workspace workspace, LimitedRunner runner) {
    * steps that change, so they need no table of all steps.
    */
   private static Document brief(IncidentReport report) {
-    Document full = report.results(Optional.empty());
+    Document full = report.results(Optional.empty(), "");
     Opening opening = new Opening();
     full.opening().results().forEach(each -> opening.result(each.text()));
     full.opening().actions().stream()

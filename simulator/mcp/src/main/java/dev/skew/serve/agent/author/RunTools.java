@@ -67,6 +67,9 @@ record RunTools(Workspace workspace, LimitedRunner runner, LongSupplier wallNano
             .toList();
     return TerminalWriter.text(BriefRun.of(sections))
         + "\nTimes outside the steps count from the start, %s.\n".formatted(scenario.start())
+        + (replay.hasOwnRules()
+            ? ""
+            : "The alerts are Skew's built-in ones; give rules to use yours.\n")
         + Workspace.warnings(warnings);
   }
 }
