@@ -87,7 +87,12 @@ class ProjectParityIT {
     String rules = "--rules=" + root().resolve("ops");
 
     assertThat(runPages(rules)).isFalse();
-    assertThat(runPages(root().resolve("scenario.yaml").toString(), rules)).isFalse();
+    assertThat(
+            runPages(
+                root().resolve("scenario.yaml").toString(),
+                rules,
+                "--profile=" + root().resolve("profile.yml")))
+        .isFalse();
     assertThat(sandbox("").notes()).contains("some alerts page nobody");
   }
 

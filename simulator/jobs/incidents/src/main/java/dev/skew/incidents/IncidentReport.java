@@ -68,8 +68,10 @@ public record IncidentReport(
   }
 
   /**
-   * What the request drafted, compared and answered. Takes the file to which the draft was written;
-   * without one, only its metrics and causes are described.
+   * What the request drafted, compared and answered.
+   *
+   * @param draftFile where the draft was written; without it, only its metrics and causes are shown
+   * @param runOptions the options that give a run of the draft the monitoring that the import used
    */
   public Document results(Optional<Path> draftFile, String runOptions) {
     List<Block> blocks = new ArrayList<>();
