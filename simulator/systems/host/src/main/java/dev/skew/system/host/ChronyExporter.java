@@ -6,6 +6,7 @@ import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.system.host.exporter.MetricGroup;
 import dev.skew.world.clock.NtpServer;
 import dev.skew.world.clock.SourceStatus;
 import dev.skew.world.clock.SourceStatus.State;
@@ -19,122 +20,92 @@ import java.util.Map;
 /** chrony_exporter with its tracking, sources and sourcestats collectors. */
 final class ChronyExporter implements Exporter {
 
+  private static final MetricGroup STATE = new MetricGroup();
   static final Metric UP = Metric.gauge("chrony_up", "Whether chronyd answers.");
   static final Metric TRACKING_INFO =
-      Metric.gauge("chrony_tracking_info", "The source of the last clock update; always 1.");
+      STATE.gauge("chrony_tracking_info", "The source of the last clock update; always 1.");
   static final Metric LAST_OFFSET =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_tracking_last_offset_seconds",
           "Offset at the last clock update. Positive if the clock was ahead.");
   static final Metric REFERENCE_TIME =
-      Metric.eventTime(
-          "chrony_tracking_reference_timestamp_seconds",
-          "Time of the last clock update; 0 while not synchronized.");
+      STATE.add(
+          Metric.eventTime(
+              "chrony_tracking_reference_timestamp_seconds",
+              "Time of the last clock update; 0 while not synchronized."));
   static final Metric SYSTEM_TIME =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_tracking_system_time_seconds",
           "Offset that chronyd has yet to slew. Positive if the clock is behind.");
   static final Metric REMOTE_REFERENCE =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_tracking_remote_reference",
           "0 if the reference is the local clock, and otherwise 1, even while not synchronized.");
   static final Metric RMS_OFFSET =
-      Metric.gauge("chrony_tracking_rms_offset_seconds", "Long-term average of the offset.");
+      STATE.gauge("chrony_tracking_rms_offset_seconds", "Long-term average of the offset.");
   static final Metric ROOT_DELAY =
-      Metric.gauge("chrony_tracking_root_delay_seconds", "Round-trip time to the reference clock.");
+      STATE.gauge("chrony_tracking_root_delay_seconds", "Round-trip time to the reference clock.");
   static final Metric ROOT_DISPERSION =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_tracking_root_dispersion_seconds",
           "Accumulated measurement error, which grows between clock updates.");
   static final Metric FREQUENCY =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_tracking_frequency_ppms",
           "Error of the uncorrected oscillator in ppm. Positive if it is fast.");
   static final Metric RESIDUAL_FREQUENCY =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_tracking_residual_frequency_ppms",
           "Frequency error that the sources indicate and chronyd has not applied, in ppm.");
   static final Metric SKEW =
-      Metric.gauge("chrony_tracking_skew_ppms", "Error bound of the frequency in ppm.");
+      STATE.gauge("chrony_tracking_skew_ppms", "Error bound of the frequency in ppm.");
   static final Metric UPDATE_INTERVAL =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_tracking_update_interval_seconds", "Time between the last two clock updates.");
   static final Metric STRATUM =
-      Metric.gauge("chrony_tracking_stratum", "Stratum of the node; 0 while not synchronized.");
+      STATE.gauge("chrony_tracking_stratum", "Stratum of the node; 0 while not synchronized.");
   static final Metric SAMPLE_AGE =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_sources_last_sample_age_seconds",
           "Age of the last sample; 4294967295 if there is none.");
   static final Metric REACH_RATIO =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_sources_reachability_ratio", "Share of the last eight polls that were answered.");
   static final Metric REACH_SUCCESS =
-      Metric.gauge("chrony_sources_reachability_success", "Whether the last poll was answered.");
+      STATE.gauge("chrony_sources_reachability_success", "Whether the last poll was answered.");
   static final Metric SAMPLE_OFFSET =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_sources_last_sample_offset_seconds",
           "Offset of the last sample. Positive if the local clock is ahead.");
   static final Metric SAMPLE_ERROR =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_sources_last_sample_error_margin_seconds", "Error bound of the last sample.");
   static final Metric POLL_INTERVAL =
-      Metric.gauge("chrony_sources_polling_interval_seconds", "Time between polls of the source.");
+      STATE.gauge("chrony_sources_polling_interval_seconds", "Time between polls of the source.");
   static final Metric SOURCE_STATE =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_sources_state_info",
           "Selection state: sync, candidate, outlier, falseticker, jittery or unreach; always 1.");
   static final Metric SOURCE_STRATUM =
-      Metric.gauge("chrony_sources_stratum", "Stratum of the source.");
+      STATE.gauge("chrony_sources_stratum", "Stratum of the source.");
   static final Metric STATS_SAMPLES =
-      Metric.gauge("chrony_sourcestats_samples", "Number of retained samples.");
+      STATE.gauge("chrony_sourcestats_samples", "Number of retained samples.");
   static final Metric STATS_RUNS =
-      Metric.gauge("chrony_sourcestats_runs", "Number of runs of residuals with the same sign.");
+      STATE.gauge("chrony_sourcestats_runs", "Number of runs of residuals with the same sign.");
   static final Metric STATS_SPAN =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_sourcestats_span_seconds",
           "Time between the oldest and the newest retained sample.");
   static final Metric STATS_DEVIATION =
-      Metric.gauge("chrony_sourcestats_stddev", "Standard deviation of the samples in seconds.");
+      STATE.gauge("chrony_sourcestats_stddev", "Standard deviation of the samples in seconds.");
   static final Metric STATS_FREQUENCY =
-      Metric.gauge("chrony_sourcestats_frequency_ppms", "Residual frequency of the source in ppm.");
+      STATE.gauge("chrony_sourcestats_frequency_ppms", "Residual frequency of the source in ppm.");
   static final Metric STATS_SKEW =
-      Metric.gauge(
+      STATE.gauge(
           "chrony_sourcestats_frequency_skew_ppms",
           "Error bound of the residual frequency in ppm.");
   static final Metric STATS_OFFSET =
-      Metric.gauge("chrony_sourcestats_offset", "Estimated offset of the source in seconds.");
-
-  /** The metrics that a scrape skips together if nothing reads them. */
-  private static final List<Metric> STATE =
-      List.of(
-          TRACKING_INFO,
-          LAST_OFFSET,
-          REFERENCE_TIME,
-          SYSTEM_TIME,
-          REMOTE_REFERENCE,
-          RMS_OFFSET,
-          ROOT_DELAY,
-          ROOT_DISPERSION,
-          FREQUENCY,
-          RESIDUAL_FREQUENCY,
-          SKEW,
-          UPDATE_INTERVAL,
-          STRATUM,
-          SAMPLE_AGE,
-          REACH_RATIO,
-          REACH_SUCCESS,
-          SAMPLE_OFFSET,
-          SAMPLE_ERROR,
-          POLL_INTERVAL,
-          SOURCE_STATE,
-          SOURCE_STRATUM,
-          STATS_SAMPLES,
-          STATS_RUNS,
-          STATS_SPAN,
-          STATS_DEVIATION,
-          STATS_FREQUENCY,
-          STATS_SKEW,
-          STATS_OFFSET);
+      STATE.gauge("chrony_sourcestats_offset", "Estimated offset of the source in seconds.");
 
   private static final long NO_SAMPLE_AGE = 0xFFFFFFFFL;
   private static final Labels NO_REFERENCE = Labels.of("tracking_refid", "00000000");
@@ -173,7 +144,7 @@ final class ChronyExporter implements Exporter {
   public void collect(MetricSink sink) {
     MetricWriter page = new MetricWriter(sink);
     page.flag(UP, daemon.isRunning());
-    if (daemon.isRunning() && sink.needsAny(STATE)) {
+    if (daemon.isRunning() && STATE.isNeededBy(sink)) {
       collectTracking(page, daemon.tracking());
       daemon.sourceStatus().forEach(source -> collectSource(page, source));
     }

@@ -6,6 +6,7 @@ import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
+import dev.skew.system.host.exporter.MetricGroup;
 import dev.skew.world.clock.NodeSources;
 import dev.skew.world.clock.Timex;
 import dev.skew.world.node.NodeHandle;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClockCollectors implements Exporter {
 
+  private static final MetricGroup STATE = new MetricGroup();
   static final Metric TIME =
       Metric.clock(
           "node_time_seconds",
@@ -32,87 +34,88 @@ final class ClockCollectors implements Exporter {
           "node_boot_time_seconds",
           "Node boot time in seconds since the epoch. Shifts when the clock is stepped.");
   static final Metric TIMEX_OFFSET =
-      Metric.gauge(
+      STATE.gauge(
           "node_timex_offset_seconds",
           "Offset the kernel has yet to slew. Capped at 0.5 s regardless of the actual skew.");
   static final Metric TIMEX_MAXERROR =
-      Metric.gauge(
+      STATE.gauge(
           "node_timex_maxerror_seconds", "Maximum clock error in seconds; 16 means unknown.");
   static final Metric TIMEX_ESTERROR =
-      Metric.gauge(
+      STATE.gauge(
           "node_timex_estimated_error_seconds", "Estimated clock error (NTP daemon jitter).");
   static final Metric TIMEX_FREQUENCY =
-      Metric.gauge(
+      STATE.gauge(
           "node_timex_frequency_adjustment_ratio",
           "Local clock frequency adjustment; 1 means none.");
   static final Metric TIMEX_STATUS =
-      Metric.gauge("node_timex_status", "Kernel clock status bits; 64 means unsynchronized.");
+      STATE.gauge("node_timex_status", "Kernel clock status bits; 64 means unsynchronized.");
   static final Metric TIMEX_SYNC =
-      Metric.gauge("node_timex_sync_status", "Whether the clock is synchronized by an NTP daemon.");
+      STATE.gauge("node_timex_sync_status", "Whether the clock is synchronized by an NTP daemon.");
   static final Metric TIMEX_TICK =
-      Metric.gauge("node_timex_tick_seconds", "Seconds between clock ticks.");
+      STATE.gauge("node_timex_tick_seconds", "Seconds between clock ticks.");
   static final Metric TIMEX_TAI =
-      Metric.gauge(
+      STATE.gauge(
           "node_timex_tai_offset_seconds",
           "International Atomic Time (TAI) offset from UTC; 0 if unset.");
   static final Metric NTP_OFFSET =
-      Metric.gauge(
+      STATE.gauge(
           "node_ntp_offset_seconds",
           "NTP server time minus local time. Negative if the local clock is ahead.");
   static final Metric NTP_RTT =
-      Metric.gauge("node_ntp_rtt_seconds", "Round-trip time to the NTP server.");
-  static final Metric NTP_STRATUM = Metric.gauge("node_ntp_stratum", "Stratum of the NTP server.");
+      STATE.gauge("node_ntp_rtt_seconds", "Round-trip time to the NTP server.");
+  static final Metric NTP_STRATUM = STATE.gauge("node_ntp_stratum", "Stratum of the NTP server.");
   static final Metric NTP_SANITY =
-      Metric.gauge(
+      STATE.gauge(
           "node_ntp_sanity", "0 if the offset exceeds half the round-trip time by more than 1 ms.");
   static final Metric NTP_LEAP =
-      Metric.gauge(
+      STATE.gauge(
           "node_ntp_leap",
           "Leap indicator of the NTP server; 0 means no leap second is announced.");
   static final Metric NTP_REFERENCE_TIME =
-      Metric.clock(
-          "node_ntp_reference_timestamp_seconds",
-          "When the NTP server last set its clock, by that clock.");
+      STATE.add(
+          Metric.clock(
+              "node_ntp_reference_timestamp_seconds",
+              "When the NTP server last set its clock, by that clock."));
   static final Metric NTP_ROOT_DELAY =
-      Metric.gauge(
+      STATE.gauge(
           "node_ntp_root_delay_seconds",
           "Round-trip time from the NTP server to its reference clock.");
   static final Metric NTP_ROOT_DISPERSION =
-      Metric.gauge(
+      STATE.gauge(
           "node_ntp_root_dispersion_seconds", "Error that the NTP server claims for itself.");
   static final Metric TIME_ZONE =
-      Metric.gauge("node_time_zone_offset_seconds", "Offset of the system time zone from UTC.");
+      STATE.gauge("node_time_zone_offset_seconds", "Offset of the system time zone from UTC.");
   static final Metric CLOCKSOURCE_AVAILABLE =
-      Metric.gauge(
+      STATE.gauge(
           "node_time_clocksource_available_info",
           "Clock sources that the kernel can use; always 1.");
   static final Metric CLOCKSOURCE_CURRENT =
-      Metric.gauge(
+      STATE.gauge(
           "node_time_clocksource_current_info", "Clock source that the kernel uses; always 1.");
   static final Metric TIMEX_CONSTANT =
-      Metric.gauge(
+      STATE.gauge(
           "node_timex_loop_time_constant", "Time constant of the kernel's phase-locked loop.");
   static final Metric PPS_FREQUENCY =
-      Metric.gauge(
+      STATE.gauge(
           "node_timex_pps_frequency_hertz", "Frequency from the PPS signal; 0 without one.");
   static final Metric PPS_JITTER =
-      Metric.gauge("node_timex_pps_jitter_seconds", "Jitter of the PPS signal; 0 without one.");
+      STATE.gauge("node_timex_pps_jitter_seconds", "Jitter of the PPS signal; 0 without one.");
   static final Metric PPS_SHIFT =
-      Metric.gauge("node_timex_pps_shift_seconds", "PPS calibration interval; 0 without a signal.");
+      STATE.gauge("node_timex_pps_shift_seconds", "PPS calibration interval; 0 without a signal.");
   static final Metric PPS_STABILITY =
-      Metric.gauge("node_timex_pps_stability_hertz", "Stability of the PPS signal; 0 without one.");
+      STATE.gauge("node_timex_pps_stability_hertz", "Stability of the PPS signal; 0 without one.");
   static final Metric PPS_JITTER_EVENTS =
-      Metric.counter("node_timex_pps_jitter_total", "Times that PPS jitter exceeded its limit.");
+      STATE.counter("node_timex_pps_jitter_total", "Times that PPS jitter exceeded its limit.");
   static final Metric PPS_CALIBRATIONS =
-      Metric.counter("node_timex_pps_calibration_total", "PPS calibration intervals.");
+      STATE.counter("node_timex_pps_calibration_total", "PPS calibration intervals.");
   static final Metric PPS_ERRORS =
-      Metric.counter("node_timex_pps_error_total", "PPS calibration errors.");
+      STATE.counter("node_timex_pps_error_total", "PPS calibration errors.");
   static final Metric PPS_STABILITY_EVENTS =
-      Metric.counter(
+      STATE.counter(
           "node_timex_pps_stability_exceeded_total",
           "Times that PPS stability exceeded its limit.");
   static final Metric COLLECTOR_SUCCESS =
-      Metric.gauge("node_scrape_collector_success", "Whether a collector succeeded.");
+      STATE.gauge("node_scrape_collector_success", "Whether a collector succeeded.");
 
   private static final Labels TIME_COLLECTOR = Labels.of("collector", "time");
   private static final Labels TIMEX_COLLECTOR = Labels.of("collector", "timex");
@@ -132,39 +135,6 @@ final class ClockCollectors implements Exporter {
           PPS_CALIBRATIONS,
           PPS_ERRORS,
           PPS_STABILITY_EVENTS);
-
-  /** The metrics that a scrape skips together if nothing reads them. */
-  private static final List<Metric> STATE =
-      List.of(
-          TIMEX_OFFSET,
-          TIMEX_MAXERROR,
-          TIMEX_ESTERROR,
-          TIMEX_FREQUENCY,
-          TIMEX_STATUS,
-          TIMEX_SYNC,
-          TIMEX_TICK,
-          TIMEX_TAI,
-          NTP_OFFSET,
-          NTP_RTT,
-          NTP_STRATUM,
-          NTP_SANITY,
-          NTP_LEAP,
-          NTP_REFERENCE_TIME,
-          NTP_ROOT_DELAY,
-          NTP_ROOT_DISPERSION,
-          TIME_ZONE,
-          CLOCKSOURCE_AVAILABLE,
-          CLOCKSOURCE_CURRENT,
-          TIMEX_CONSTANT,
-          PPS_FREQUENCY,
-          PPS_JITTER,
-          PPS_SHIFT,
-          PPS_STABILITY,
-          PPS_JITTER_EVENTS,
-          PPS_CALIBRATIONS,
-          PPS_ERRORS,
-          PPS_STABILITY_EVENTS,
-          COLLECTOR_SUCCESS);
 
   private static final Timex NO_DAEMON = Timex.unsynchronized(0, Timex.Loop.off(0));
 
@@ -195,7 +165,7 @@ final class ClockCollectors implements Exporter {
     MetricWriter page = new MetricWriter(sink);
     page.value(TIME, clock.wallSeconds());
     page.count(BOOT_TIME, clock.dateOfSeconds(handle.poweredNanos()));
-    if (sink.needsAny(STATE)) {
+    if (STATE.isNeededBy(sink)) {
       collectState(page);
     }
     if (chrony != null) {

@@ -9,29 +9,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** CPU time, load and pressure, assuming that the kernel spreads work evenly over the CPUs. */
-final class CpuCollector implements Collector {
+final class CpuCollector {
 
+  static final MetricGroup ALL = new MetricGroup();
   private static final Metric CPU =
-      Metric.counter("node_cpu_seconds_total", "Seconds that each CPU spent in each mode.");
-  private static final Metric LOAD1 = Metric.gauge("node_load1", "Load average over 1 minute.");
-  private static final Metric LOAD5 = Metric.gauge("node_load5", "Load average over 5 minutes.");
-  private static final Metric LOAD15 = Metric.gauge("node_load15", "Load average over 15 minutes.");
+      ALL.counter("node_cpu_seconds_total", "Seconds that each CPU spent in each mode.");
+  private static final Metric LOAD1 = ALL.gauge("node_load1", "Load average over 1 minute.");
+  private static final Metric LOAD5 = ALL.gauge("node_load5", "Load average over 5 minutes.");
+  private static final Metric LOAD15 = ALL.gauge("node_load15", "Load average over 15 minutes.");
   private static final Metric RUNNING =
-      Metric.gauge("node_procs_running", "Runnable tasks, including the exporter.");
-  private static final Metric BLOCKED =
-      Metric.gauge("node_procs_blocked", "Tasks that wait for I/O.");
+      ALL.gauge("node_procs_running", "Runnable tasks, including the exporter.");
+  private static final Metric BLOCKED = ALL.gauge("node_procs_blocked", "Tasks that wait for I/O.");
   private static final Metric CPU_WAITING =
-      Metric.counter(
+      ALL.counter(
           "node_pressure_cpu_waiting_seconds_total", "Time in which some task waited for a CPU.");
   private static final Metric IO_WAITING =
-      Metric.counter(
+      ALL.counter(
           "node_pressure_io_waiting_seconds_total", "Time in which some task waited for I/O.");
   private static final Metric MEMORY_WAITING =
-      Metric.counter(
+      ALL.counter(
           "node_pressure_memory_waiting_seconds_total",
           "Time in which some task waited for memory.");
-  private static final List<Metric> ALL =
-      List.of(CPU, LOAD1, LOAD5, LOAD15, RUNNING, BLOCKED, CPU_WAITING, IO_WAITING, MEMORY_WAITING);
 
   private static final List<String> MODES = List.of("idle", "iowait", "system", "user");
 
@@ -45,13 +43,7 @@ final class CpuCollector implements Collector {
     }
   }
 
-  @Override
-  public List<Metric> metrics() {
-    return ALL;
-  }
-
-  @Override
-  public void collect(OperatingSystem host, MetricWriter page) {
+  void collect(OperatingSystem host, MetricWriter page) {
     Activity activity = host.activity();
     double[] seconds = {
       activity.idleSeconds(),

@@ -9,57 +9,38 @@ import dev.skew.world.node.DiskCounters;
 import java.util.List;
 
 /** Filesystems and disk I/O. */
-final class DiskCollector implements Collector {
+final class DiskCollector {
 
+  static final MetricGroup ALL = new MetricGroup();
   private static final Metric SIZE =
-      Metric.gauge("node_filesystem_size_bytes", "Size of the filesystem.");
+      ALL.gauge("node_filesystem_size_bytes", "Size of the filesystem.");
   private static final Metric FREE =
-      Metric.gauge(
-          "node_filesystem_free_bytes", "Free space, including what is reserved for root.");
+      ALL.gauge("node_filesystem_free_bytes", "Free space, including what is reserved for root.");
   private static final Metric AVAILABLE =
-      Metric.gauge("node_filesystem_avail_bytes", "Space available to users other than root.");
-  private static final Metric FILES = Metric.gauge("node_filesystem_files", "Number of inodes.");
+      ALL.gauge("node_filesystem_avail_bytes", "Space available to users other than root.");
+  private static final Metric FILES = ALL.gauge("node_filesystem_files", "Number of inodes.");
   private static final Metric FILES_FREE =
-      Metric.gauge("node_filesystem_files_free", "Number of free inodes.");
+      ALL.gauge("node_filesystem_files_free", "Number of free inodes.");
   private static final Metric READ_ONLY =
-      Metric.gauge("node_filesystem_readonly", "Whether the filesystem is mounted read-only.");
+      ALL.gauge("node_filesystem_readonly", "Whether the filesystem is mounted read-only.");
   private static final Metric READS =
-      Metric.counter("node_disk_reads_completed_total", "Completed reads.");
-  private static final Metric READ_BYTES =
-      Metric.counter("node_disk_read_bytes_total", "Bytes read.");
+      ALL.counter("node_disk_reads_completed_total", "Completed reads.");
+  private static final Metric READ_BYTES = ALL.counter("node_disk_read_bytes_total", "Bytes read.");
   private static final Metric READ_TIME =
-      Metric.counter("node_disk_read_time_seconds_total", "Sum of the latencies of all reads.");
+      ALL.counter("node_disk_read_time_seconds_total", "Sum of the latencies of all reads.");
   private static final Metric WRITES =
-      Metric.counter("node_disk_writes_completed_total", "Completed writes.");
+      ALL.counter("node_disk_writes_completed_total", "Completed writes.");
   private static final Metric WRITTEN_BYTES =
-      Metric.counter("node_disk_written_bytes_total", "Bytes written.");
+      ALL.counter("node_disk_written_bytes_total", "Bytes written.");
   private static final Metric WRITE_TIME =
-      Metric.counter("node_disk_write_time_seconds_total", "Sum of the latencies of all writes.");
-  private static final Metric IN_FLIGHT = Metric.gauge("node_disk_io_now", "Requests in flight.");
+      ALL.counter("node_disk_write_time_seconds_total", "Sum of the latencies of all writes.");
+  private static final Metric IN_FLIGHT = ALL.gauge("node_disk_io_now", "Requests in flight.");
   private static final Metric BUSY =
-      Metric.counter(
-          "node_disk_io_time_seconds_total", "Time with at least one request in flight.");
+      ALL.counter("node_disk_io_time_seconds_total", "Time with at least one request in flight.");
   private static final Metric WEIGHTED =
-      Metric.counter(
+      ALL.counter(
           "node_disk_io_time_weighted_seconds_total",
           "Time in flight, summed over all requests. Its rate is the queue length.");
-  private static final List<Metric> ALL =
-      List.of(
-          SIZE,
-          FREE,
-          AVAILABLE,
-          FILES,
-          FILES_FREE,
-          READ_ONLY,
-          READS,
-          READ_BYTES,
-          READ_TIME,
-          WRITES,
-          WRITTEN_BYTES,
-          WRITE_TIME,
-          IN_FLIGHT,
-          BUSY,
-          WEIGHTED);
 
   private static final Labels DEVICE = Labels.of("device", "sda");
 
@@ -75,13 +56,7 @@ final class DiskCollector implements Collector {
             .toList();
   }
 
-  @Override
-  public List<Metric> metrics() {
-    return ALL;
-  }
-
-  @Override
-  public void collect(OperatingSystem host, MetricWriter page) {
+  void collect(OperatingSystem host, MetricWriter page) {
     List<Filesystem> filesystems = host.storage().filesystems();
     for (int i = 0; i < mounts.size(); i++) {
       Filesystem each = filesystems.get(i);

@@ -4,61 +4,40 @@ import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.host.Memory;
 import dev.skew.world.host.OperatingSystem;
-import java.util.List;
 
 /** Memory, paging and file descriptors. */
-final class MemoryCollector implements Collector {
+final class MemoryCollector {
 
-  private static final Metric TOTAL = Metric.gauge("node_memory_MemTotal_bytes", "Usable memory.");
+  static final MetricGroup ALL = new MetricGroup();
+  private static final Metric TOTAL = ALL.gauge("node_memory_MemTotal_bytes", "Usable memory.");
   private static final Metric AVAILABLE =
-      Metric.gauge("node_memory_MemAvailable_bytes", "Memory that is free or can be reclaimed.");
+      ALL.gauge("node_memory_MemAvailable_bytes", "Memory that is free or can be reclaimed.");
   private static final Metric FREE =
-      Metric.gauge("node_memory_MemFree_bytes", "Memory that is not used at all.");
+      ALL.gauge("node_memory_MemFree_bytes", "Memory that is not used at all.");
   private static final Metric BUFFERS =
-      Metric.gauge("node_memory_Buffers_bytes", "Cache of block device metadata.");
-  private static final Metric CACHED = Metric.gauge("node_memory_Cached_bytes", "Page cache.");
+      ALL.gauge("node_memory_Buffers_bytes", "Cache of block device metadata.");
+  private static final Metric CACHED = ALL.gauge("node_memory_Cached_bytes", "Page cache.");
   private static final Metric ANONYMOUS =
-      Metric.gauge("node_memory_AnonPages_bytes", "Memory of processes that no file backs.");
+      ALL.gauge("node_memory_AnonPages_bytes", "Memory of processes that no file backs.");
   private static final Metric SLAB =
-      Metric.gauge("node_memory_Slab_bytes", "Memory of kernel data structures.");
+      ALL.gauge("node_memory_Slab_bytes", "Memory of kernel data structures.");
   private static final Metric RECLAIMABLE =
-      Metric.gauge("node_memory_SReclaimable_bytes", "Part of the slab that can be reclaimed.");
+      ALL.gauge("node_memory_SReclaimable_bytes", "Part of the slab that can be reclaimed.");
   private static final Metric SWAP_TOTAL =
-      Metric.gauge("node_memory_SwapTotal_bytes", "Swap space. Simulated hosts have none.");
+      ALL.gauge("node_memory_SwapTotal_bytes", "Swap space. Simulated hosts have none.");
   private static final Metric SWAP_FREE =
-      Metric.gauge("node_memory_SwapFree_bytes", "Unused swap space.");
+      ALL.gauge("node_memory_SwapFree_bytes", "Unused swap space.");
   private static final Metric MAJOR_FAULTS =
-      Metric.untyped("node_vmstat_pgmajfault", "Page faults that read from disk.");
+      ALL.untyped("node_vmstat_pgmajfault", "Page faults that read from disk.");
   private static final Metric OOM_KILLS =
-      Metric.untyped("node_vmstat_oom_kill", "Processes that the OOM killer ended.");
+      ALL.untyped("node_vmstat_oom_kill", "Processes that the OOM killer ended.");
   private static final Metric FILES =
-      Metric.gauge("node_filefd_allocated", "Open files of all processes.");
-  private static final Metric MAX_FILES =
-      Metric.gauge("node_filefd_maximum", "Limit of open files.");
-  private static final List<Metric> ALL =
-      List.of(
-          TOTAL,
-          AVAILABLE,
-          FREE,
-          BUFFERS,
-          CACHED,
-          ANONYMOUS,
-          SLAB,
-          RECLAIMABLE,
-          SWAP_TOTAL,
-          SWAP_FREE,
-          MAJOR_FAULTS,
-          OOM_KILLS,
-          FILES,
-          MAX_FILES);
+      ALL.gauge("node_filefd_allocated", "Open files of all processes.");
+  private static final Metric MAX_FILES = ALL.gauge("node_filefd_maximum", "Limit of open files.");
 
-  @Override
-  public List<Metric> metrics() {
-    return ALL;
-  }
+  private MemoryCollector() {}
 
-  @Override
-  public void collect(OperatingSystem host, MetricWriter page) {
+  static void collect(OperatingSystem host, MetricWriter page) {
     Memory memory = host.memory();
     page.count(TOTAL, memory.totalBytes());
     page.count(AVAILABLE, memory.availableBytes());

@@ -6,82 +6,57 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.world.host.NetworkCounters;
 import dev.skew.world.host.NetworkInterface;
 import dev.skew.world.host.OperatingSystem;
-import java.util.List;
 
 /** The network interface, TCP and connection tracking. */
-final class NetworkCollector implements Collector {
+final class NetworkCollector {
 
-  private static final Metric UP = Metric.gauge("node_network_up", "Whether the interface is up.");
+  static final MetricGroup ALL = new MetricGroup();
+  private static final Metric UP = ALL.gauge("node_network_up", "Whether the interface is up.");
   private static final Metric RECEIVE_BYTES =
-      Metric.counter("node_network_receive_bytes_total", "Bytes received.");
+      ALL.counter("node_network_receive_bytes_total", "Bytes received.");
   private static final Metric RECEIVE_PACKETS =
-      Metric.counter("node_network_receive_packets_total", "Packets received.");
+      ALL.counter("node_network_receive_packets_total", "Packets received.");
   private static final Metric RECEIVE_ERRORS =
-      Metric.counter("node_network_receive_errs_total", "Damaged frames received.");
+      ALL.counter("node_network_receive_errs_total", "Damaged frames received.");
   private static final Metric RECEIVE_DROPS =
-      Metric.counter(
+      ALL.counter(
           "node_network_receive_drop_total",
           "Packets dropped because the server's queue was full.");
   private static final Metric TRANSMIT_BYTES =
-      Metric.counter("node_network_transmit_bytes_total", "Bytes sent.");
+      ALL.counter("node_network_transmit_bytes_total", "Bytes sent.");
   private static final Metric TRANSMIT_PACKETS =
-      Metric.counter("node_network_transmit_packets_total", "Packets sent.");
+      ALL.counter("node_network_transmit_packets_total", "Packets sent.");
   private static final Metric TRANSMIT_ERRORS =
-      Metric.counter("node_network_transmit_errs_total", "Frames that could not be sent.");
+      ALL.counter("node_network_transmit_errs_total", "Frames that could not be sent.");
   private static final Metric TRANSMIT_DROPS =
-      Metric.counter(
+      ALL.counter(
           "node_network_transmit_drop_total", "Packets dropped because the link's queue was full.");
   private static final Metric IN_SEGMENTS =
-      Metric.untyped("node_netstat_Tcp_InSegs", "TCP segments received.");
+      ALL.untyped("node_netstat_Tcp_InSegs", "TCP segments received.");
   private static final Metric OUT_SEGMENTS =
-      Metric.untyped("node_netstat_Tcp_OutSegs", "TCP segments sent, without retransmissions.");
+      ALL.untyped("node_netstat_Tcp_OutSegs", "TCP segments sent, without retransmissions.");
   private static final Metric RETRANSMITTED =
-      Metric.untyped("node_netstat_Tcp_RetransSegs", "TCP segments retransmitted.");
+      ALL.untyped("node_netstat_Tcp_RetransSegs", "TCP segments retransmitted.");
   private static final Metric IN_ERRORS =
-      Metric.untyped("node_netstat_Tcp_InErrs", "TCP segments with a wrong checksum.");
+      ALL.untyped("node_netstat_Tcp_InErrs", "TCP segments with a wrong checksum.");
   private static final Metric ESTABLISHED =
-      Metric.untyped("node_netstat_Tcp_CurrEstab", "Established TCP connections.");
-  private static final Metric IN_USE =
-      Metric.gauge("node_sockstat_TCP_inuse", "TCP sockets in use.");
+      ALL.untyped("node_netstat_Tcp_CurrEstab", "Established TCP connections.");
+  private static final Metric IN_USE = ALL.gauge("node_sockstat_TCP_inuse", "TCP sockets in use.");
   private static final Metric TIME_WAIT =
-      Metric.gauge("node_sockstat_TCP_tw", "TCP sockets in TIME_WAIT.");
+      ALL.gauge("node_sockstat_TCP_tw", "TCP sockets in TIME_WAIT.");
   private static final Metric TRACKED =
-      Metric.gauge("node_nf_conntrack_entries", "Entries in the connection tracking table.");
+      ALL.gauge("node_nf_conntrack_entries", "Entries in the connection tracking table.");
   private static final Metric MAX_TRACKED =
-      Metric.gauge("node_nf_conntrack_entries_limit", "Size of the connection tracking table.");
-  private static final List<Metric> ALL =
-      List.of(
-          UP,
-          RECEIVE_BYTES,
-          RECEIVE_PACKETS,
-          RECEIVE_ERRORS,
-          RECEIVE_DROPS,
-          TRANSMIT_BYTES,
-          TRANSMIT_PACKETS,
-          TRANSMIT_ERRORS,
-          TRANSMIT_DROPS,
-          IN_SEGMENTS,
-          OUT_SEGMENTS,
-          RETRANSMITTED,
-          IN_ERRORS,
-          ESTABLISHED,
-          IN_USE,
-          TIME_WAIT,
-          TRACKED,
-          MAX_TRACKED);
+      ALL.gauge("node_nf_conntrack_entries_limit", "Size of the connection tracking table.");
 
   private static final Labels DEVICE = Labels.of("device", "eth0");
 
   /** TIME_WAIT lasts half as long as the tracking of a closed connection. */
   private static final int TRACKED_PER_TIME_WAIT = 2;
 
-  @Override
-  public List<Metric> metrics() {
-    return ALL;
-  }
+  private NetworkCollector() {}
 
-  @Override
-  public void collect(OperatingSystem host, MetricWriter page) {
+  static void collect(OperatingSystem host, MetricWriter page) {
     NetworkInterface nic = host.network();
     NetworkCounters counters = nic.counters();
     page.flag(UP, DEVICE, true);

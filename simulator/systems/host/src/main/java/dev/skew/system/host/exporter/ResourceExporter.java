@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.world.host.OperatingSystem;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** The node_exporter metrics that describe a host's resources. */
 public final class ResourceExporter implements Exporter {
@@ -17,6 +18,9 @@ public final class ResourceExporter implements Exporter {
   private final OperatingSystem host;
   private final Labels uname;
   private final List<Collector> collectors;
+
+  /** Series that are computed together when a host is scraped. */
+  private record Collector(MetricGroup metrics, BiConsumer<OperatingSystem, MetricWriter> writer) {}
 
   public ResourceExporter(String nodeName, OperatingSystem host) {
     this.host = host;
@@ -36,11 +40,12 @@ public final class ResourceExporter implements Exporter {
             "#1 SMP");
     this.collectors =
         List.of(
-            new CpuCollector(host.spec().cores()),
-            new MemoryCollector(),
-            new DiskCollector(host.storage().filesystems()),
-            new NetworkCollector(),
-            new SystemdCollector(host.unit()));
+            new Collector(CpuCollector.ALL, new CpuCollector(host.spec().cores())::collect),
+            new Collector(MemoryCollector.ALL, MemoryCollector::collect),
+            new Collector(
+                DiskCollector.ALL, new DiskCollector(host.storage().filesystems())::collect),
+            new Collector(NetworkCollector.ALL, NetworkCollector::collect),
+            new Collector(SystemdCollector.ALL, new SystemdCollector(host.unit())::collect));
   }
 
   @Override
@@ -48,8 +53,8 @@ public final class ResourceExporter implements Exporter {
     MetricWriter page = new MetricWriter(sink);
     page.flag(UNAME, uname, true);
     for (Collector each : collectors) {
-      if (sink.needsAny(each.metrics())) {
-        each.collect(host, page);
+      if (each.metrics().isNeededBy(sink)) {
+        each.writer().accept(host, page);
       }
     }
   }

@@ -9,13 +9,13 @@ import dev.skew.world.node.ServiceUnit;
 import java.util.List;
 
 /** Service units, as with {@code --collector.systemd.enable-restarts-metrics}. */
-final class SystemdCollector implements Collector {
+final class SystemdCollector {
 
+  static final MetricGroup ALL = new MetricGroup();
   private static final Metric STATE =
-      Metric.gauge("node_systemd_unit_state", "Whether the unit is in this state.");
+      ALL.gauge("node_systemd_unit_state", "Whether the unit is in this state.");
   private static final Metric RESTARTS =
-      Metric.counter("node_systemd_service_restart_total", "Automatic restarts of the service.");
-  private static final List<Metric> ALL = List.of(STATE, RESTARTS);
+      ALL.counter("node_systemd_service_restart_total", "Automatic restarts of the service.");
 
   private static final List<String> STATES =
       List.of("activating", "active", "deactivating", "failed", "inactive");
@@ -28,13 +28,7 @@ final class SystemdCollector implements Collector {
     server = unit(serverUnit);
   }
 
-  @Override
-  public List<Metric> metrics() {
-    return ALL;
-  }
-
-  @Override
-  public void collect(OperatingSystem host, MetricWriter page) {
+  void collect(OperatingSystem host, MetricWriter page) {
     ServiceUnit unit = host.server().unit();
     collect(page, server, unit.state().label(), unit.restarts());
     for (Neighbor each : host.neighbors()) {
