@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A horizontal pod autoscaler on the utilization of CPU or memory. */
-public final class Autoscaler extends ApiObject<Autoscaler.Spec> {
+public final class Autoscaler extends ObjectWithStatus<Autoscaler.Spec, Autoscaler.Status> {
   /** The CPU target of an autoscaler that states none. */
   public static final int DEFAULT_PERCENT = 80;
 
@@ -65,21 +65,14 @@ public final class Autoscaler extends ApiObject<Autoscaler.Spec> {
    */
   public record Status(int current, int desired, Map<String, Integer> percents) {}
 
-  private Status status = new Status(0, 0, Map.of());
 
   Autoscaler(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")));
+    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, Map.of()));
   }
 
   public ObjectKey target() {
     return key().sibling(spec().targetKind(), spec().targetName());
   }
 
-  public Status status() {
-    return status;
-  }
 
-  public void setStatus(Status next) {
-    status = changed(status, next);
-  }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** A cron job. */
-public final class CronJob extends ApiObject<CronJob.Spec> implements Templated {
+public final class CronJob extends ObjectWithStatus<CronJob.Spec, CronJob.Status> implements Templated {
 
   /** The annotation of a job from {@code kubectl create job --from}. */
   public static final String BY_HAND = "cronjob.kubernetes.io/instantiate";
@@ -40,19 +40,12 @@ public final class CronJob extends ApiObject<CronJob.Spec> implements Templated 
 
   public record Status(OptionalLong lastScheduleNanos, OptionalLong lastSuccessNanos) {}
 
-  private Status status = new Status(OptionalLong.empty(), OptionalLong.empty());
 
   CronJob(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")));
+    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(OptionalLong.empty(), OptionalLong.empty()));
   }
 
-  public Status status() {
-    return status;
-  }
 
-  public void setStatus(Status next) {
-    status = changed(status, next);
-  }
 
   /** Its jobs that have not finished, except those that were started by hand. */
   public List<Job> activeJobs() {

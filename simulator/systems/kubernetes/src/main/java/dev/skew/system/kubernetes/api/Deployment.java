@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A deployment. */
-public final class Deployment extends ApiObject<Deployment.Spec> implements Scalable {
+public final class Deployment extends ObjectWithStatus<Deployment.Spec, Deployment.Status> implements Scalable {
   public static final String AVAILABLE = "Available";
   public static final String PROGRESSING = "Progressing";
   public static final String TIMED_OUT = "ProgressDeadlineExceeded";
@@ -55,19 +55,12 @@ public final class Deployment extends ApiObject<Deployment.Spec> implements Scal
   /** Counts of its active pods. */
   public record Status(int replicas, int updated, int ready, int available, int unavailable) {}
 
-  private Status status = new Status(0, 0, 0, 0, 0);
 
   Deployment(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")));
+    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0, 0, 0));
   }
 
-  public Status status() {
-    return status;
-  }
 
-  public void setStatus(Status next) {
-    status = changed(status, next);
-  }
 
   /** Its replica sets, oldest first. */
   public List<ReplicaSet> replicaSets() {
@@ -101,9 +94,9 @@ public final class Deployment extends ApiObject<Deployment.Spec> implements Scal
 
   /** Whether all its pods are of the current template, and available. */
   public boolean isComplete() {
-    return status.updated() == replicas()
-        && status.replicas() == replicas()
-        && status.available() == replicas();
+    return status().updated() == replicas()
+        && status().replicas() == replicas()
+        && status().available() == replicas();
   }
 
   @Override

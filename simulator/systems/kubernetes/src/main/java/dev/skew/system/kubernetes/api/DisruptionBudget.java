@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A pod disruption budget. */
-public final class DisruptionBudget extends ApiObject<DisruptionBudget.Spec> {
+public final class DisruptionBudget extends ObjectWithStatus<DisruptionBudget.Spec, DisruptionBudget.Status> {
   /**
    * The pods that it covers, and how many must stay available.
    *
@@ -36,22 +36,18 @@ public final class DisruptionBudget extends ApiObject<DisruptionBudget.Spec> {
     }
   }
 
-  private Status status = new Status(0, 0, 0);
 
   DisruptionBudget(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")));
+    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0));
   }
 
-  public Status status() {
-    return status;
-  }
 
   public boolean selects(Pod pod) {
     return pod.namespace().equals(namespace()) && spec().selector().matches(pod.labels());
   }
 
   public void measure(ObjectStore store) {
-    status = changed(status, compute(store));
+    setStatus(compute(store));
   }
 
   /**

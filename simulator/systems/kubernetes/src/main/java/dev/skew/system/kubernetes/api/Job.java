@@ -3,7 +3,7 @@ package dev.skew.system.kubernetes.api;
 import java.util.OptionalLong;
 
 /** A job. */
-public final class Job extends ApiObject<Job.Spec> implements Templated {
+public final class Job extends ObjectWithStatus<Job.Spec, Job.Status> implements Templated {
   public static final String COMPLETE = "Complete";
   public static final String FAILED = "Failed";
   public static final String SUSPENDED = "Suspended";
@@ -48,19 +48,12 @@ public final class Job extends ApiObject<Job.Spec> implements Templated {
       OptionalLong startNanos,
       OptionalLong completionNanos) {}
 
-  private Status status = new Status(0, 0, 0, 0, OptionalLong.empty(), OptionalLong.empty());
 
   Job(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")));
+    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0, 0, OptionalLong.empty(), OptionalLong.empty()));
   }
 
-  public Status status() {
-    return status;
-  }
 
-  public void setStatus(Status next) {
-    status = changed(status, next);
-  }
 
   public boolean isFinished() {
     return is(COMPLETE) || is(FAILED);

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A node. */
-public final class Node extends ApiObject<Node.Spec> {
+public final class Node extends ObjectWithStatus<Node.Spec, Node.Status> {
   public static final String MEMORY_PRESSURE = "MemoryPressure";
   public static final String DISK_PRESSURE = "DiskPressure";
   public static final String PID_PRESSURE = "PIDPressure";
@@ -21,7 +21,6 @@ public final class Node extends ApiObject<Node.Spec> {
   /** What its kubelet registered. */
   public record Status(String ip, Resources capacity, Resources allocatable, int maxPods) {}
 
-  private Status status = new Status("", Resources.NONE, Resources.NONE, 0);
   private List<Taint> conditionTaints = List.of();
   private long heartbeatNanos;
 
@@ -33,16 +32,10 @@ public final class Node extends ApiObject<Node.Spec> {
                 fields.at("spec", "unschedulable").flag(),
                 fields.at("spec", "taints").list(Taint::read).stream()
                     .filter(each -> !each.isManaged())
-                    .toList()));
+                    .toList()), new Status("", Resources.NONE, Resources.NONE, 0));
   }
 
-  public Status status() {
-    return status;
-  }
 
-  public void setStatus(Status next) {
-    status = changed(status, next);
-  }
 
   /** The taints of operators, then those that follow from its conditions. */
   public List<Taint> taints() {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** A pod. */
-public final class Pod extends ApiObject<PodSpec> {
+public final class Pod extends ObjectWithStatus<PodSpec, Pod.Status> {
   public static final String SCHEDULED = "PodScheduled";
   public static final String CONTAINERS_READY = "ContainersReady";
   public static final String DISRUPTION_TARGET = "DisruptionTarget";
@@ -57,10 +57,9 @@ public final class Pod extends ApiObject<PodSpec> {
   public record Sandbox(NodeId address, String ip, long startNanos) {}
 
   private String node = "";
-  private Status status = Status.NEW;
 
   Pod(Manifest manifest) {
-    super(manifest, fields -> PodSpec.read(fields.at("spec")));
+    super(manifest, fields -> PodSpec.read(fields.at("spec")), Status.NEW);
   }
 
   /** The name of its node; empty until it is scheduled. */
@@ -73,17 +72,15 @@ public final class Pod extends ApiObject<PodSpec> {
     node = changed(node, name);
   }
 
-  public Status status() {
-    return status;
-  }
 
-  public void setStatus(Status next) {
+@Override
+public void setStatus(Status next) {
     check(
-        !hasEnded() || next.phase() == status.phase(),
+        !hasEnded() || next.phase() == status().phase(),
         "%s has ended, and cannot be %s",
         this,
         next.phase());
-    status = changed(status, next);
+    super.setStatus(next);
   }
 
   public boolean isReady() {
@@ -100,7 +97,7 @@ public final class Pod extends ApiObject<PodSpec> {
 
   /** Whether it has succeeded or failed. */
   public boolean hasEnded() {
-    return status.phase() == Phase.SUCCEEDED || status.phase() == Phase.FAILED;
+    return status().phase() == Phase.SUCCEEDED || status().phase() == Phase.FAILED;
   }
 
   /** Whether it counts as a replica. */
@@ -109,6 +106,6 @@ public final class Pod extends ApiObject<PodSpec> {
   }
 
   public int restarts() {
-    return status.containers().stream().mapToInt(ContainerStatus::restarts).sum();
+    return status().containers().stream().mapToInt(ContainerStatus::restarts).sum();
   }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** A replica set. */
-public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scalable {
+public final class ReplicaSet extends ObjectWithStatus<ReplicaSet.Spec, ReplicaSet.Status> implements Scalable {
   public static final String FAILURE = "ReplicaFailure";
   public static final String HASH_LABEL = "pod-template-hash";
 
@@ -29,20 +29,13 @@ public final class ReplicaSet extends ApiObject<ReplicaSet.Spec> implements Scal
   /** Counts of its active pods. */
   public record Status(int replicas, int ready, int available) {}
 
-  private Status status = new Status(0, 0, 0);
   private OptionalLong revisedNanos = OptionalLong.empty();
 
   ReplicaSet(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")));
+    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0));
   }
 
-  public Status status() {
-    return status;
-  }
 
-  public void setStatus(Status next) {
-    status = changed(status, next);
-  }
 
   /** A numeric annotation; 0 if it is absent. */
   public int number(String annotation) {

@@ -7,7 +7,7 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** A stateful set. */
-public final class StatefulSet extends ApiObject<StatefulSet.Spec> implements Scalable {
+public final class StatefulSet extends ObjectWithStatus<StatefulSet.Spec, StatefulSet.Status> implements Scalable {
   public static final String REVISION_LABEL = "controller-revision-hash";
 
   /**
@@ -59,20 +59,13 @@ public final class StatefulSet extends ApiObject<StatefulSet.Spec> implements Sc
       String currentRevision,
       String updateRevision) {}
 
-  private Status status = new Status(0, 0, 0, 0, 0, "", "");
   private List<Revision> history = List.of();
 
   StatefulSet(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")));
+    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0, 0, 0, "", ""));
   }
 
-  public Status status() {
-    return status;
-  }
 
-  public void setStatus(Status next) {
-    status = changed(status, next);
-  }
 
   /** Oldest first. */
   public List<Revision> history() {

@@ -1,5 +1,8 @@
 package dev.skew.system.kubernetes.metrics;
 
+import dev.skew.system.kubernetes.api.ObjectStore;
+import java.util.function.Consumer;
+import dev.skew.kernel.Seed;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.MetricSink;
@@ -24,14 +27,14 @@ import java.util.Map;
 final class ViewStateMetrics implements ScrapeEndpoint {
 
   private final KubernetesApi api;
-  private final long startSeconds;
-  private final Map<NodeId, ViewNodeSeries> nodes = new HashMap<>(); // never iterated
-  private final Map<NodeId, ViewPodSeries> pods = new HashMap<>(); // never iterated
-  private final Map<String, ViewWorkloadSeries> workloads = new HashMap<>(); // never iterated
+  private final ObjectStore store; // stays empty, and converts times
+  private final Map<Object, Cached> cache = new HashMap<>(); // never iterated
+
+  private record Cached(Object state, ObjectPage page) {}
 
   ViewStateMetrics(KubernetesApi api, Scenario scenario) {
     this.api = api;
-    this.startSeconds = scenario.start().getEpochSecond();
+    this.store = new ObjectStore(scenario.start().getEpochSecond(), new Seed(0).random());
   }
 
   @Override
@@ -41,34 +44,33 @@ final class ViewStateMetrics implements ScrapeEndpoint {
 
   @Override
   public List<Labels> failureSeries() {
-    List<Labels> series = new ArrayList<>();
-    for (KubeNode node : api.nodes()) {
-      series.addAll(new ViewNodeSeries(node.id(), node.role()).failureSeries());
-      series.addAll(new ViewPodSeries(node.pod()).failureSeries());
-    }
-    return series;
-  }
+ObjectPage page = new ObjectPage(store);
+api.nodes().forEach(node -> ViewSeries.anticipate(node, page));
+return page.series().stream().distinct().toList();
+}
 
-  @Override
-  public void collect(MetricSink sink) {
-    MetricWriter page = new MetricWriter(sink);
-    for (KubeNode node : api.nodes()) {
-      nodes
-          .computeIfAbsent(node.id(), id -> new ViewNodeSeries(id, node.role()))
-          .collect(page, node, startSeconds);
-    }
-    for (KubePod pod : api.pods()) {
-      pods.compute(
-              pod.id(),
-              (id, known) -> known != null && known.isCurrent() ? known : new ViewPodSeries(pod))
-          .collect(page, startSeconds);
-    }
-    for (KubeWorkload workload : api.workloads()) {
-      String key = workload.isDeployment() ? "deployment" : "statefulset";
-      workloads
-          .computeIfAbsent(
-              key + "/" + workload.name(), absent -> new ViewWorkloadSeries(key, workload.name()))
-          .collect(page, workload);
-    }
-  }
+@Override
+public void collect(MetricSink sink) {
+for (KubeNode node : api.nodes()) {
+page(node, ViewSeries.state(node), page -> ViewSeries.writeNode(node, page)).writeTo(sink);
+}
+for (KubePod pod : api.pods()) {
+page(pod, ViewSeries.state(pod), page -> ViewSeries.writePod(pod, page)).writeTo(sink);
+}
+for (KubeWorkload each : api.workloads()) {
+List<?> key = List.of(each.isDeployment(), each.name());
+page(key, each, page -> ViewSeries.writeWorkload(each, page)).writeTo(sink);
+}
+}
+
+/** The page of an object, which is written again when its state has changed. */
+private ObjectPage page(Object key, Object state, Consumer<ObjectPage> writer) {
+Cached cached = cache.get(key);
+if (cached == null || !cached.state().equals(state)) {
+cached = new Cached(state, new ObjectPage(store));
+writer.accept(cached.page());
+cache.put(key, cached);
+}
+return cached.page();
+}
 }
