@@ -19,32 +19,7 @@ import java.util.regex.Pattern;
 /** The faults that other teams can fix, with the evidence that they need and their replies. */
 final class Defects {
 
-  private static final Pattern LINK =
-      words(
-          "ping|mtr|traceroute|loss|lost|drop|latenc|delay|rtt|unreach|reach|time.?out|timed out|retransmi|partition|duplicate|reorder|corrupt|checksum|bandwidth|packet");
-  private static final Pattern POWER =
-      words(
-          "ssh|ping|power|down|dead|unreach|notready|not ready|time.?out|timed out|no route|packet loss|respon");
-  private static final Pattern DISK =
-      words("iostat|await|fsync|disk|i/o|iowait|sda|wal\\b|fdatasync");
-  private static final Pattern NIC =
-      words("nic\\b|eth0|crc|frame|carrier|duplex|ethtool|errs|interface|rx.errors");
-  private static final Pattern CPU = words("cpu|processor|throttl|load\\b");
-  private static final Pattern TIME =
-      words("clock|drift|offset|ppm|skew|ntp|chrony|time source|falseticker|stratum");
-  private static final Pattern LOOKUP =
-      words("dns|resolv|resolution|lookup|nxdomain|unknown.?host|no such host");
-  private static final Pattern LEAK = words("memory|oom|rss|leak|descriptor|fds|open files|lsof");
-  private static final Pattern SERVICE =
-      words(
-          "latenc|slow|error|fail|5xx|50[0-9]|time.?out|timed out|rate\\b|traffic|load\\b|overload|request|p9[059]"
-              + "|retr|release|rollout|connection|processlist|lock|transaction|quota|nospace|watch");
-
   private Defects() {}
-
-  private static Pattern words(String prefixes) {
-    return Pattern.compile("(?<![a-z])(" + prefixes + ")", Pattern.CASE_INSENSITIVE);
-  }
 
   /** The defect behind a fault; empty if its cause is on the host, or if it is not a fault. */
   static Optional<Defect> of(Fault fault) {
@@ -87,18 +62,24 @@ final class Defects {
 
   /** Whether evidence mentions a symptom of a defect, or a tool that shows it. */
   static boolean isSuggested(Defect defect, String evidence) {
-    Pattern symptoms =
+    String prefixes =
         switch (defect) {
-          case SWITCH -> LINK;
-          case MACHINE -> POWER;
-          case DISK -> DISK;
-          case NIC -> NIC;
-          case CPU -> CPU;
-          case CLOCK, TIME_SOURCE -> TIME;
-          case NAME_SERVER -> LOOKUP;
-          case LEAK -> LEAK;
-          case SERVICE -> SERVICE;
+          case SWITCH ->
+              "ping|mtr|traceroute|loss|lost|drop|latenc|delay|rtt|unreach|reach|time.?out|timed out|retransmi|partition|duplicate|reorder|corrupt|checksum|bandwidth|packet";
+          case MACHINE ->
+              "ssh|ping|power|down|dead|unreach|notready|not ready|time.?out|timed out|no route|packet loss|respon";
+          case DISK -> "iostat|await|fsync|disk|i/o|iowait|sda|wal\\b|fdatasync";
+          case NIC -> "nic\\b|eth0|crc|frame|carrier|duplex|ethtool|errs|interface|rx.errors";
+          case CPU -> "cpu|processor|throttl|load\\b";
+          case CLOCK, TIME_SOURCE ->
+              "clock|drift|offset|ppm|skew|ntp|chrony|time source|falseticker|stratum";
+          case NAME_SERVER -> "dns|resolv|resolution|lookup|nxdomain|unknown.?host|no such host";
+          case LEAK -> "memory|oom|rss|leak|descriptor|fds|open files|lsof";
+          case SERVICE ->
+              "latenc|slow|error|fail|5xx|50[0-9]|time.?out|timed out|rate\\b|traffic|load\\b|overload|request|p9[059]"
+                  + "|retr|release|rollout|connection|processlist|lock|transaction|quota|nospace|watch";
         };
+    Pattern symptoms = Pattern.compile("(?<![a-z])(" + prefixes + ")", Pattern.CASE_INSENSITIVE);
     return symptoms.matcher(evidence).find();
   }
 

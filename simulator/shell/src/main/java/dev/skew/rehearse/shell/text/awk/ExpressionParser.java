@@ -1,5 +1,6 @@
 package dev.skew.rehearse.shell.text.awk;
 
+import dev.skew.rehearse.shell.RelationalOperator;
 import dev.skew.rehearse.shell.text.ToolException;
 import dev.skew.rehearse.shell.text.awk.Lexer.Kind;
 import dev.skew.rehearse.shell.text.awk.Node.Slot;
@@ -101,15 +102,7 @@ final class ExpressionParser {
     Node right = concatenation();
     return state -> {
       int order = state.compare(left.evaluate(state), right.evaluate(state));
-      return Values.of(
-          switch (operator) {
-            case "<" -> order < 0;
-            case "<=" -> order <= 0;
-            case "==" -> order == 0;
-            case "!=" -> order != 0;
-            case ">=" -> order >= 0;
-            default -> order > 0;
-          });
+      return Values.of(RelationalOperator.holds(operator, order));
     };
   }
 

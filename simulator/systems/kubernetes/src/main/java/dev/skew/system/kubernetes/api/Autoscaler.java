@@ -65,7 +65,6 @@ public final class Autoscaler extends ObjectWithStatus<Autoscaler.Spec, Autoscal
    */
   public record Status(int current, int desired, Map<String, Integer> percents) {}
 
-
   Autoscaler(Manifest manifest) {
     super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, Map.of()));
   }
@@ -74,5 +73,9 @@ public final class Autoscaler extends ObjectWithStatus<Autoscaler.Spec, Autoscal
     return key().sibling(spec().targetKind(), spec().targetName());
   }
 
-
+  /** A target of utilization, as the manifest has it. */
+  public static Object utilizationMetric(Object resource, Object percent) {
+    Object target = Trees.map("type", "Utilization", "averageUtilization", percent);
+    return Trees.map("type", "Resource", "resource", Trees.map("name", resource, "target", target));
+  }
 }

@@ -16,23 +16,13 @@ public record Condition(
   public static final String READY = "Ready";
 
   /** Whether it holds. */
-  public enum Status {
-    TRUE("True"),
-    FALSE("False"),
-    UNKNOWN("Unknown");
-
-    private final String label;
-
-    Status(String label) {
-      this.label = label;
-    }
+  public enum Status implements ApiConstant {
+    TRUE,
+    FALSE,
+    UNKNOWN;
 
     public static Status of(boolean holds) {
       return holds ? TRUE : FALSE;
-    }
-
-    public String label() {
-      return label;
     }
   }
 }

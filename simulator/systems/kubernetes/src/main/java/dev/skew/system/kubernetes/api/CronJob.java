@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** A cron job. */
-public final class CronJob extends ObjectWithStatus<CronJob.Spec, CronJob.Status> implements Templated {
+public final class CronJob extends ObjectWithStatus<CronJob.Spec, CronJob.Status>
+    implements Templated {
 
   /** The annotation of a job from {@code kubectl create job --from}. */
   public static final String BY_HAND = "cronjob.kubernetes.io/instantiate";
@@ -40,12 +41,12 @@ public final class CronJob extends ObjectWithStatus<CronJob.Spec, CronJob.Status
 
   public record Status(OptionalLong lastScheduleNanos, OptionalLong lastSuccessNanos) {}
 
-
   CronJob(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(OptionalLong.empty(), OptionalLong.empty()));
+    super(
+        manifest,
+        fields -> Spec.read(fields.at("spec")),
+        new Status(OptionalLong.empty(), OptionalLong.empty()));
   }
-
-
 
   /** Its jobs that have not finished, except those that were started by hand. */
   public List<Job> activeJobs() {

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** A deployment. */
-public final class Deployment extends ObjectWithStatus<Deployment.Spec, Deployment.Status> implements Scalable {
+public final class Deployment extends ObjectWithStatus<Deployment.Spec, Deployment.Status>
+    implements Scalable {
   public static final String AVAILABLE = "Available";
   public static final String PROGRESSING = "Progressing";
   public static final String TIMED_OUT = "ProgressDeadlineExceeded";
@@ -55,12 +56,9 @@ public final class Deployment extends ObjectWithStatus<Deployment.Spec, Deployme
   /** Counts of its active pods. */
   public record Status(int replicas, int updated, int ready, int available, int unavailable) {}
 
-
   Deployment(Manifest manifest) {
     super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0, 0, 0));
   }
-
-
 
   /** Its replica sets, oldest first. */
   public List<ReplicaSet> replicaSets() {

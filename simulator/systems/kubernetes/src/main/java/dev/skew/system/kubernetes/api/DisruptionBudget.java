@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** A pod disruption budget. */
-public final class DisruptionBudget extends ObjectWithStatus<DisruptionBudget.Spec, DisruptionBudget.Status> {
+public final class DisruptionBudget
+    extends ObjectWithStatus<DisruptionBudget.Spec, DisruptionBudget.Status> {
   /**
    * The pods that it covers, and how many must stay available.
    *
@@ -36,11 +37,9 @@ public final class DisruptionBudget extends ObjectWithStatus<DisruptionBudget.Sp
     }
   }
 
-
   DisruptionBudget(Manifest manifest) {
     super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0));
   }
-
 
   public boolean selects(Pod pod) {
     return pod.namespace().equals(namespace()) && spec().selector().matches(pod.labels());

@@ -48,12 +48,12 @@ public final class Job extends ObjectWithStatus<Job.Spec, Job.Status> implements
       OptionalLong startNanos,
       OptionalLong completionNanos) {}
 
-
   Job(Manifest manifest) {
-    super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0, 0, OptionalLong.empty(), OptionalLong.empty()));
+    super(
+        manifest,
+        fields -> Spec.read(fields.at("spec")),
+        new Status(0, 0, 0, 0, OptionalLong.empty(), OptionalLong.empty()));
   }
-
-
 
   public boolean isFinished() {
     return is(COMPLETE) || is(FAILED);

@@ -32,10 +32,9 @@ public final class Node extends ObjectWithStatus<Node.Spec, Node.Status> {
                 fields.at("spec", "unschedulable").flag(),
                 fields.at("spec", "taints").list(Taint::read).stream()
                     .filter(each -> !each.isManaged())
-                    .toList()), new Status("", Resources.NONE, Resources.NONE, 0));
+                    .toList()),
+        new Status("", Resources.NONE, Resources.NONE, 0));
   }
-
-
 
   /** The taints of operators, then those that follow from its conditions. */
   public List<Taint> taints() {

@@ -17,21 +17,11 @@ public final class Pod extends ObjectWithStatus<PodSpec, Pod.Status> {
   public static final String NODE_LOST = "NodeLost";
 
   /** The stage of its life. */
-  public enum Phase {
-    PENDING("Pending"),
-    RUNNING("Running"),
-    SUCCEEDED("Succeeded"),
-    FAILED("Failed");
-
-    private final String label;
-
-    Phase(String label) {
-      this.label = label;
-    }
-
-    public String label() {
-      return label;
-    }
+  public enum Phase implements ApiConstant {
+    PENDING,
+    RUNNING,
+    SUCCEEDED,
+    FAILED
   }
 
   /**
@@ -72,9 +62,8 @@ public final class Pod extends ObjectWithStatus<PodSpec, Pod.Status> {
     node = changed(node, name);
   }
 
-
-@Override
-public void setStatus(Status next) {
+  @Override
+  public void setStatus(Status next) {
     check(
         !hasEnded() || next.phase() == status().phase(),
         "%s has ended, and cannot be %s",

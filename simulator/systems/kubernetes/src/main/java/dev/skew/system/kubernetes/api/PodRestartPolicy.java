@@ -4,21 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** When the kubelet starts a container again after it has exited. */
-public enum PodRestartPolicy {
-  ALWAYS("Always"),
-  ON_FAILURE("OnFailure"),
-  NEVER("Never");
-
-  private final String label;
-
-  PodRestartPolicy(String label) {
-    this.label = label;
-  }
-
-  /** The name in a manifest. */
-  public String label() {
-    return label;
-  }
+public enum PodRestartPolicy implements ApiConstant {
+  ALWAYS,
+  ON_FAILURE,
+  NEVER;
 
   /** Reads one of the allowed policies. The first is the default. */
   static PodRestartPolicy read(Fields field, PodRestartPolicy... allowed) {

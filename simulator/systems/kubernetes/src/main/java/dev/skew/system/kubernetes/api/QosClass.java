@@ -1,21 +1,10 @@
 package dev.skew.system.kubernetes.api;
 
 /** A pod's quality of service, from the least to the most protected when memory is short. */
-public enum QosClass {
+public enum QosClass implements ApiConstant {
   /** No container requests CPU or memory. */
-  BEST_EFFORT("BestEffort"),
-  BURSTABLE("Burstable"),
+  BEST_EFFORT,
+  BURSTABLE,
   /** Every container has CPU and memory limits that equal its requests. */
-  GUARANTEED("Guaranteed");
-
-  private final String label;
-
-  QosClass(String label) {
-    this.label = label;
-  }
-
-  /** The name in a manifest. */
-  public String label() {
-    return label;
-  }
+  GUARANTEED
 }

@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /** A replica set. */
-public final class ReplicaSet extends ObjectWithStatus<ReplicaSet.Spec, ReplicaSet.Status> implements Scalable {
+public final class ReplicaSet extends ObjectWithStatus<ReplicaSet.Spec, ReplicaSet.Status>
+    implements Scalable {
   public static final String FAILURE = "ReplicaFailure";
   public static final String HASH_LABEL = "pod-template-hash";
 
@@ -34,8 +35,6 @@ public final class ReplicaSet extends ObjectWithStatus<ReplicaSet.Spec, ReplicaS
   ReplicaSet(Manifest manifest) {
     super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0));
   }
-
-
 
   /** A numeric annotation; 0 if it is absent. */
   public int number(String annotation) {

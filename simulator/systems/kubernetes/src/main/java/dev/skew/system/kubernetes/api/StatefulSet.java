@@ -7,7 +7,8 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /** A stateful set. */
-public final class StatefulSet extends ObjectWithStatus<StatefulSet.Spec, StatefulSet.Status> implements Scalable {
+public final class StatefulSet extends ObjectWithStatus<StatefulSet.Spec, StatefulSet.Status>
+    implements Scalable {
   public static final String REVISION_LABEL = "controller-revision-hash";
 
   /**
@@ -64,8 +65,6 @@ public final class StatefulSet extends ObjectWithStatus<StatefulSet.Spec, Statef
   StatefulSet(Manifest manifest) {
     super(manifest, fields -> Spec.read(fields.at("spec")), new Status(0, 0, 0, 0, 0, "", ""));
   }
-
-
 
   /** Oldest first. */
   public List<Revision> history() {

@@ -3,6 +3,7 @@ package dev.skew.system.kubernetes.control;
 import static dev.skew.kernel.Checks.check;
 
 import dev.skew.system.kubernetes.api.ApiServer;
+import dev.skew.system.kubernetes.api.Deployment;
 import dev.skew.system.kubernetes.api.DisruptionBudget;
 import dev.skew.system.kubernetes.api.ObjectStore;
 import dev.skew.system.kubernetes.api.Pod;
@@ -28,7 +29,7 @@ public final class ControlPlane {
         List.of(
             nodes,
             new GarbageCollector(api),
-            new DeploymentController(api),
+            () -> rollOutDeployments(api),
             new ReplicaSetController(api),
             new StatefulSetController(api),
             new CronJobController(api),
@@ -55,6 +56,13 @@ public final class ControlPlane {
       check(round < MAX_ROUNDS, "the controllers do not converge after %d rounds", round);
       syncedVersion = store.version();
       controllers.forEach(Controller::sync);
+    }
+  }
+
+  private void rollOutDeployments(ApiServer api) {
+    for (Deployment deployment : store.all(Deployment.class)) {
+      new Rollout(api, deployment).step();
+      new DeploymentProgress(store, deployment).update();
     }
   }
 

@@ -19,6 +19,7 @@ import dev.skew.system.kubernetes.api.Quantity;
 import dev.skew.system.kubernetes.api.ReplicaSet;
 import dev.skew.system.kubernetes.api.Service;
 import dev.skew.system.kubernetes.api.StatefulSet;
+import dev.skew.system.kubernetes.api.Taint;
 import dev.skew.system.kubernetes.api.Templated;
 import dev.skew.system.kubernetes.api.Trees;
 import java.util.Comparator;
@@ -133,24 +134,17 @@ record ClusterObjects(ObjectStore store, Times times) {
               .toList());
     }
     if (object instanceof Node node) {
-      return map(
-          "taints",
-          node.taints().stream()
-              .map(
-                  each ->
-                      map(
-                          "key",
-                          each.key(),
-                          "value",
-                          Statuses.unlessEmpty(each.value()),
-                          "effect",
-                          each.effect()))
-              .toList());
+      return map("taints", node.taints().stream().map(ClusterObjects::taint).toList());
     }
     if (object instanceof Service service) {
       return map("clusterIP", service.clusterIp());
     }
     return object instanceof Claim claim ? map("volumeName", claim.volumeName()) : Map.of();
+  }
+
+  static Map<String, Object> taint(Taint each) {
+    return map(
+        "key", each.key(), "value", Statuses.unlessEmpty(each.value()), "effect", each.effect());
   }
 
   private static Map<String, Object> toleration(Constraints.Toleration each) {

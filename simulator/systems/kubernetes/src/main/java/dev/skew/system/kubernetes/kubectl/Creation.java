@@ -8,6 +8,7 @@ import dev.skew.rehearse.shell.Options;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.system.kubernetes.api.ApiException;
 import dev.skew.system.kubernetes.api.ApiObject;
+import dev.skew.system.kubernetes.api.Autoscaler;
 import dev.skew.system.kubernetes.api.Manifest;
 import dev.skew.system.kubernetes.api.ObjectKey;
 import dev.skew.system.kubernetes.api.ObjectKind;
@@ -238,16 +239,7 @@ record Creation(ApiClient client) {
     if (!target.endsWith("%")) {
       throw KubectlException.unsupported("a target that is not a percentage");
     }
-    Object percent = number(target.substring(0, target.length() - 1));
-    return Trees.map(
-        "type",
-        "Resource",
-        "resource",
-        Trees.map(
-            "name",
-            resource,
-            "target",
-            Trees.map("type", "Utilization", "averageUtilization", percent)));
+    return Autoscaler.utilizationMetric(resource, number(target.substring(0, target.length() - 1)));
   }
 
   /** Other text is left for the validation of the manifest. */

@@ -60,18 +60,7 @@ record NodeCommands(ApiClient client) {
     changes.forEach(change -> change(node, taints, change));
     long removals = changes.stream().filter(change -> change.endsWith("-")).count();
     String verb = taintVerb(removals, changes);
-    List<?> items =
-        taints.stream()
-            .map(
-                each ->
-                    Resource.map(
-                        "key",
-                        each.key(),
-                        "value",
-                        Statuses.unlessEmpty(each.value()),
-                        "effect",
-                        each.effect()))
-            .toList();
+    List<?> items = taints.stream().map(ClusterObjects::taint).toList();
     return client.patch(node, Trees.nest(List.of("spec", "taints"), items), verb, verb);
   }
 

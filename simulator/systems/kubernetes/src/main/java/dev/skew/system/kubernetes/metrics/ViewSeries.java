@@ -25,12 +25,24 @@ final class ViewSeries {
 
   /** What the series of a machine depend on. */
   static List<?> state(KubeNode node) {
-    return List.of(node.isUnschedulable(), node.capacity(), Stream.of(Condition.values()).map(node::status).toList());
+    return List.of(
+        node.isUnschedulable(),
+        node.capacity(),
+        Stream.of(Condition.values()).map(node::status).toList());
   }
 
   /** What the series of a pod depend on. */
   static List<?> state(KubePod pod) {
-    return List.of(pod.createdNanos(), pod.image(), pod.deletionNanos(), pod.isReady(), pod.isContainerReady(), pod.restarts(), pod.state(), pod.termination(), pod.lastTermination());
+    return List.of(
+        pod.createdNanos(),
+        pod.image(),
+        pod.deletionNanos(),
+        pod.isReady(),
+        pod.isContainerReady(),
+        pod.restarts(),
+        pod.state(),
+        pod.termination(),
+        pod.lastTermination());
   }
 
   static void writeNode(KubeNode node, ObjectPage page) {
@@ -48,10 +60,13 @@ final class ViewSeries {
   }
 
   private static void writeTaint(KubeNode node, Taint taint, ObjectPage page) {
-    page.info(NodeSeries.TAINT, Labels.of("node", node.id().name(), "key", taint.key(), "effect", taint.effect()));
+    page.info(
+        NodeSeries.TAINT,
+        Labels.of("node", node.id().name(), "key", taint.key(), "effect", taint.effect()));
   }
 
-  private static void writeResources(Metric metric, Labels node, KubeNode.Resources amounts, ObjectPage page) {
+  private static void writeResources(
+      Metric metric, Labels node, KubeNode.Resources amounts, ObjectPage page) {
     page.count(metric, node.with("resource", "cpu").with("unit", "core"), amounts.cores());
     page.count(metric, node.with("resource", "memory").with("unit", "byte"), amounts.memoryBytes());
     page.count(metric, node.with("resource", "pods").with("unit", "integer"), amounts.pods());
@@ -67,8 +82,9 @@ final class ViewSeries {
     Labels own = identity(pod);
     String kind = pod.isOfDeployment() ? "ReplicaSet" : "StatefulSet";
     String owner = pod.isOfDeployment() ? pod.revision() : pod.owner();
-    page.info(PodSeries.INFO, own
-            .with("node", pod.id().name())
+    page.info(
+        PodSeries.INFO,
+        own.with("node", pod.id().name())
             .with("host_ip", KubeNode.address(pod.id()))
             .with("pod_ip", pod.address())
             .with("host_network", "false")
@@ -85,7 +101,9 @@ final class ViewSeries {
 
   private static void writeContainer(KubePod pod, Labels own, ObjectPage page) {
     State state = pod.state();
-    page.info(ContainerSeries.CONTAINER_INFO, own.with("image", pod.image()).with("image_spec", pod.image()));
+    page.info(
+        ContainerSeries.CONTAINER_INFO,
+        own.with("image", pod.image()).with("image_spec", pod.image()));
     page.flag(ContainerSeries.CONTAINER_READY, own, pod.isContainerReady());
     page.count(ContainerSeries.RESTARTS, own, pod.restarts());
     page.flag(ContainerSeries.RUNNING, own, state == State.RUNNING);
@@ -94,8 +112,12 @@ final class ViewSeries {
     if (state.isWaiting()) {
       page.info(ContainerSeries.WAITING_REASON, own.with("reason", state.waitingReason()));
     }
-    pod.termination().ifPresent(end -> page.info(ContainerSeries.TERMINATED_REASON, own.with("reason", end.reason())));
-    pod.lastTermination().ifPresent(end -> {
+    pod.termination()
+        .ifPresent(
+            end -> page.info(ContainerSeries.TERMINATED_REASON, own.with("reason", end.reason())));
+    pod.lastTermination()
+        .ifPresent(
+            end -> {
               page.info(ContainerSeries.LAST_REASON, own.with("reason", end.reason()));
               page.count(ContainerSeries.LAST_EXIT_CODE, own, end.exitCode());
             });
@@ -119,11 +141,15 @@ final class ViewSeries {
     }
   }
 
-static void writeWorkload(KubeWorkload workload, ObjectPage page) {
-if (workload.isDeployment()) { writeDeployment(workload, page); } else { writeStatefulSet(workload, page); }
-}
+  static void writeWorkload(KubeWorkload workload, ObjectPage page) {
+    if (workload.isDeployment()) {
+      writeDeployment(workload, page);
+    } else {
+      writeStatefulSet(workload, page);
+    }
+  }
 
-private static void writeDeployment(KubeWorkload deployment, ObjectPage page) {
+  private static void writeDeployment(KubeWorkload deployment, ObjectPage page) {
     Labels own = NAMESPACE.with("deployment", deployment.name());
     page.count(DeploymentSeries.DESIRED, own, deployment.replicas());
     page.count(DeploymentSeries.REPLICAS, own, deployment.replicas());
@@ -132,14 +158,18 @@ private static void writeDeployment(KubeWorkload deployment, ObjectPage page) {
     page.count(DeploymentSeries.UNAVAILABLE, own, deployment.replicas() - deployment.ready());
     page.count(DeploymentSeries.UPDATED, own, deployment.updated());
     Status available = Status.of(deployment.isAvailable());
-    page.status(DeploymentSeries.CONDITION, own.with("condition", "Available"), "status", available);
+    page.status(
+        DeploymentSeries.CONDITION, own.with("condition", "Available"), "status", available);
     Stream.of(deployment.currentRevision(), deployment.updateRevision())
         .distinct()
-        .map(set -> ObjectPage.ownedBy(NAMESPACE.with("replicaset", set), "Deployment", deployment.name()))
+        .map(
+            set ->
+                ObjectPage.ownedBy(
+                    NAMESPACE.with("replicaset", set), "Deployment", deployment.name()))
         .forEach(set -> page.info(DeploymentSeries.REPLICA_SET, set));
   }
 
-private static void writeStatefulSet(KubeWorkload set, ObjectPage page) {
+  private static void writeStatefulSet(KubeWorkload set, ObjectPage page) {
     Labels own = NAMESPACE.with("statefulset", set.name());
     page.count(StatefulSetSeries.SET_DESIRED, own, set.replicas());
     page.count(StatefulSetSeries.SET_REPLICAS, own, set.replicas());

@@ -1,9 +1,6 @@
 package dev.skew.system.kubernetes.metrics;
 
-import dev.skew.system.kubernetes.api.ObjectStore;
-import java.util.function.Consumer;
 import dev.skew.kernel.Seed;
-import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.rehearse.monitor.KubeNode;
@@ -13,11 +10,11 @@ import dev.skew.rehearse.monitor.KubernetesApi;
 import dev.skew.rehearse.monitor.ScrapeEndpoint;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.world.topology.NodeId;
-import java.util.ArrayList;
+import dev.skew.system.kubernetes.api.ObjectStore;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * kube-state-metrics for the view with one pod per machine, without the series that could never
@@ -44,33 +41,33 @@ final class ViewStateMetrics implements ScrapeEndpoint {
 
   @Override
   public List<Labels> failureSeries() {
-ObjectPage page = new ObjectPage(store);
-api.nodes().forEach(node -> ViewSeries.anticipate(node, page));
-return page.series().stream().distinct().toList();
-}
+    ObjectPage page = new ObjectPage(store);
+    api.nodes().forEach(node -> ViewSeries.anticipate(node, page));
+    return page.series().stream().distinct().toList();
+  }
 
-@Override
-public void collect(MetricSink sink) {
-for (KubeNode node : api.nodes()) {
-page(node, ViewSeries.state(node), page -> ViewSeries.writeNode(node, page)).writeTo(sink);
-}
-for (KubePod pod : api.pods()) {
-page(pod, ViewSeries.state(pod), page -> ViewSeries.writePod(pod, page)).writeTo(sink);
-}
-for (KubeWorkload each : api.workloads()) {
-List<?> key = List.of(each.isDeployment(), each.name());
-page(key, each, page -> ViewSeries.writeWorkload(each, page)).writeTo(sink);
-}
-}
+  @Override
+  public void collect(MetricSink sink) {
+    for (KubeNode node : api.nodes()) {
+      page(node, ViewSeries.state(node), page -> ViewSeries.writeNode(node, page)).writeTo(sink);
+    }
+    for (KubePod pod : api.pods()) {
+      page(pod, ViewSeries.state(pod), page -> ViewSeries.writePod(pod, page)).writeTo(sink);
+    }
+    for (KubeWorkload each : api.workloads()) {
+      List<?> key = List.of(each.isDeployment(), each.name());
+      page(key, each, page -> ViewSeries.writeWorkload(each, page)).writeTo(sink);
+    }
+  }
 
-/** The page of an object, which is written again when its state has changed. */
-private ObjectPage page(Object key, Object state, Consumer<ObjectPage> writer) {
-Cached cached = cache.get(key);
-if (cached == null || !cached.state().equals(state)) {
-cached = new Cached(state, new ObjectPage(store));
-writer.accept(cached.page());
-cache.put(key, cached);
-}
-return cached.page();
-}
+  /** The page of an object, which is written again when its state has changed. */
+  private ObjectPage page(Object key, Object state, Consumer<ObjectPage> writer) {
+    Cached cached = cache.get(key);
+    if (cached == null || !cached.state().equals(state)) {
+      cached = new Cached(state, new ObjectPage(store));
+      writer.accept(cached.page());
+      cache.put(key, cached);
+    }
+    return cached.page();
+  }
 }

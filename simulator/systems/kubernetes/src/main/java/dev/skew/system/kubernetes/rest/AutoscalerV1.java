@@ -97,20 +97,15 @@ final class AutoscalerV1 {
   }
 
   static Object cpuMetric(@Nullable Object percent) {
-    return metric("cpu", percent == null ? (long) Autoscaler.DEFAULT_PERCENT : percent);
-  }
-
-  /** A target of utilization in autoscaling/v2. */
-  private static Object metric(Object resource, Object percent) {
-    Object target = Trees.map("type", "Utilization", "averageUtilization", percent);
-    return Trees.map("type", "Resource", "resource", Trees.map("name", resource, "target", target));
+    return Autoscaler.utilizationMetric(
+        "cpu", percent == null ? (long) Autoscaler.DEFAULT_PERCENT : percent);
   }
 
   /** Any other kind of metric is left for the validation of the manifest to refuse. */
   private static Object newMetric(Object old) {
     Object name = Trees.get(old, "resource", "name");
     Object percent = Trees.get(old, "resource", "targetAverageUtilization");
-    return name == null || percent == null ? old : metric(name, percent);
+    return name == null || percent == null ? old : Autoscaler.utilizationMetric(name, percent);
   }
 
   private static Object oldMetric(Object metric, String key, @Nullable Object percent) {

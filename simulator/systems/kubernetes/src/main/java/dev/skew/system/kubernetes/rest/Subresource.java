@@ -3,26 +3,21 @@ package dev.skew.system.kubernetes.rest;
 import dev.skew.system.kubernetes.api.StatusReason;
 import dev.skew.system.kubernetes.kubectl.Kind;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** The part of an object that a path names. */
 enum Subresource {
   /** The object itself. */
-  NONE(""),
-  STATUS("status"),
-  SCALE("scale"),
-  EVICTION("eviction"),
-  LOG("log");
+  NONE,
+  STATUS,
+  SCALE,
+  EVICTION,
+  LOG;
 
   private static final Set<String> OF_REAL_CONTAINERS =
       Set.of("exec", "attach", "portforward", "proxy", "ephemeralcontainers");
-
-  private final String segment;
-
-  Subresource(String segment) {
-    this.segment = segment;
-  }
 
   /**
    * The subresource in a request's path.
@@ -38,7 +33,7 @@ enum Subresource {
               .formatted(segment));
     }
     return Stream.concat(Stream.of(NONE, STATUS), advertisedFor(target.kind()).stream())
-        .filter(each -> each.segment.equals(segment))
+        .filter(each -> each.segment().equals(segment))
         .findFirst()
         .orElseThrow(() -> StatusException.unknownPath(segment));
   }
@@ -57,6 +52,6 @@ enum Subresource {
   }
 
   String segment() {
-    return segment;
+    return this == NONE ? "" : name().toLowerCase(Locale.ROOT);
   }
 }
