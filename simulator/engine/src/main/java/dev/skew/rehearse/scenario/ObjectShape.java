@@ -2,12 +2,10 @@ package dev.skew.rehearse.scenario;
 
 import static dev.skew.kernel.Checks.check;
 
-import dev.skew.kernel.Checks;
+import dev.skew.kernel.RecordFactory;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.kernel.text.YamlNodes;
 import dev.skew.world.plugin.Plugins;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -380,23 +378,7 @@ public final class ObjectShape<T> implements Shape<T> {
     /** Completes the shape of a record whose components are the fields and parts, in order. */
     @SuppressWarnings("unchecked") // the constructor is that of the template
     public ObjectShape<T> makeRecord() {
-      Class<T> type = (Class<T>) template.getClass();
-      Class<?>[] components =
-          Stream.of(type.getRecordComponents())
-              .map(RecordComponent::getType)
-              .toArray(Class<?>[]::new);
-      Checks.check(components.length == arguments.size(), "%s needs one field per component", type);
-      return make(
-          values -> {
-            try {
-              Constructor<T> constructor = type.getDeclaredConstructor(components);
-              constructor.setAccessible(true);
-              return constructor.newInstance(
-                  arguments.stream().map(each -> each.apply(values)).toArray());
-            } catch (ReflectiveOperationException e) {
-              throw new IllegalStateException("cannot create " + type.getName(), e);
-            }
-          });
+      return make(RecordFactory.of((Class<T>) template.getClass(), List.copyOf(arguments)));
     }
   }
 }

@@ -94,9 +94,7 @@ final class BackendFaults {
           FaultType.of(GROUP, "runaway-writer", RunawayWriter.class)
               .withoutNodes()
               .with(RATE, RunawayWriter::bytesPerSecond)
-              .make(
-                  "overwrite one key with large values until the database is full",
-                  args -> new RunawayWriter(args.get(RATE)))
+              .makeRecord("overwrite one key with large values until the database is full")
               .phrase("fill the database by overwriting one key, at {rate} per second")
               .apply(BackendFaults::startWriter)
               .locatedAt(fault -> EtcdSystem.ROLE)
@@ -105,9 +103,7 @@ final class BackendFaults {
               .onAllNodes()
               .with(COUNT, Watchers::count)
               .with(READ_RATE, Watchers::eventsPerSecond)
-              .make(
-                  "add clients that watch all keys",
-                  args -> new Watchers(args.get(COUNT), args.get(READ_RATE)))
+              .makeRecord("add clients that watch all keys")
               .phrase(
                   "add {count} clients that watch all keys"
                       + "[ and read {read-rate} events per second]")
@@ -116,9 +112,7 @@ final class BackendFaults {
           action("stop-clients", StopClients.class)
               .withoutNodes()
               .with(CLIENT, StopClients::name)
-              .make(
-                  "stop runaway writers and added watchers",
-                  args -> new StopClients(args.get(CLIENT)))
+              .makeRecord("stop runaway writers and added watchers")
               .phrase("stop runaway writers and added watchers[ named {name}]")
               .apply(BackendFaults::stopClients),
           answered(
@@ -126,26 +120,20 @@ final class BackendFaults {
                   .withoutNodes()
                   .with(REVISION, Compact::revision)
                   .with(VIA, Compact::via)
-                  .make(
-                      "discard old revisions (etcdctl compaction)",
-                      args -> new Compact(args.get(REVISION), args.get(VIA)))
+                  .makeRecord("discard old revisions (etcdctl compaction)")
                   .phrase("discard old revisions[ before {revision}][, through {via}]"),
               BackendFaults::compact),
           action("defrag", Defragment.class)
               .onAllNodes()
               .with(TIMEOUT, Defragment::timeout)
-              .make(
-                  "shrink database files, blocking one member at a time (etcdctl defrag)",
-                  args -> new Defragment(args.get(TIMEOUT)))
+              .makeRecord("shrink database files, blocking one member at a time (etcdctl defrag)")
               .phrase("defragment the database[, with a timeout of {timeout}]")
               .apply(active -> defragment(active, EtcdCommands.members(active), new ArrayList<>()))
               .answered(),
           answered(
               request("disarm", Disarm.class)
                   .withoutNodes()
-                  .make(
-                      "clear the NOSPACE alarm (etcdctl alarm disarm)",
-                      args -> new Disarm(args.get(VIA)))
+                  .makeRecord("clear the NOSPACE alarm (etcdctl alarm disarm)")
                   .phrase("clear the NOSPACE alarm[, through {via}]"),
               (active, via) ->
                   sendRequest(active, via, AdminRequest.Disarm::new, EtcdReason.DISARMED.with())),
@@ -153,9 +141,7 @@ final class BackendFaults {
               .onAllNodes()
               .with(QUOTA_BYTES, Configure::quotaBytes)
               .with(RETENTION, Configure::autoCompaction)
-              .make(
-                  "change the flags that members use from their next start",
-                  args -> new Configure(args.get(QUOTA_BYTES), args.get(RETENTION)))
+              .makeRecord("change the flags that members use from their next start")
               .phrase(
                   "change the flags of etcd[, with a quota of {quota}]"
                       + "[, with automatic compaction after {auto-compaction}]")

@@ -61,7 +61,7 @@ final class EtcdFaults {
           FaultType.of(GROUP, "move-leader", MoveLeader.class)
               .on(TO)
               .atOnce()
-              .make("transfer leadership (etcdctl move-leader)", args -> new MoveLeader())
+              .makeRecord("transfer leadership (etcdctl move-leader)")
               .select(EtcdFaults::select)
               .refuse(EtcdFaults::requireLeader)
               .apply(active -> MemberCommands.moveLeader(active, leader(active)))
@@ -71,9 +71,7 @@ final class EtcdFaults {
               .onAllNodes()
               .atOnce()
               .with(DOWN, StepDown::down)
-              .make(
-                  "restart leaders gracefully, transferring leadership (kill -TERM)",
-                  args -> new StepDown(args.get(DOWN)))
+              .makeRecord("restart leaders gracefully, transferring leadership (kill -TERM)")
               .phrase("restart the leader gracefully[, with {down} of downtime]")
               .select(EtcdFaults::selectLeaders)
               .refuse(EtcdFaults::requireLeaders)
@@ -82,9 +80,7 @@ final class EtcdFaults {
               .on(PARTITION)
               .atOnce()
               .with(FORCE, Promote::force)
-              .make(
-                  "keep one partition as the cluster and stop the other members",
-                  args -> new Promote(args.get(FORCE)))
+              .makeRecord("keep one partition as the cluster and stop the other members")
               .phrase(
                   "keep one partition as the cluster and stop the other members"
                       + "[{force}, by force]")
@@ -99,9 +95,7 @@ final class EtcdFaults {
           FaultType.of(GROUP, "rejoin", Rejoin.class)
               .on(JOINING)
               .atOnce()
-              .make(
-                  "rejoin members with the leader's data (member remove, member add)",
-                  args -> new Rejoin())
+              .makeRecord("rejoin members with the leader's data (member remove, member add)")
               .select(EtcdFaults::select)
               .refuse(active -> repair(active).refuseRejoin(active.nodes()))
               .apply(active -> repair(active).startRejoin(active.nodes(), active::answer))
@@ -109,9 +103,7 @@ final class EtcdFaults {
           FaultType.of(GROUP, "replay-wal", ReplayWal.class)
               .on(WAL_OF)
               .atOnce()
-              .make(
-                  "replay writes from a member's WAL that conflict with the leader's log",
-                  args -> new ReplayWal())
+              .makeRecord("replay writes from a member's WAL that conflict with the leader's log")
               .select(EtcdFaults::select)
               .refuse(active -> repair(active).refuseReplay(active.nodes()))
               .apply(active -> repair(active).replay(active.nodes(), active::answer))
@@ -119,9 +111,7 @@ final class EtcdFaults {
           FaultType.of(GROUP, "add-member", AddMember.class)
               .on(MEMBER)
               .atOnce()
-              .make(
-                  "add a spare or removed node to the cluster (etcdctl member add)",
-                  args -> new AddMember())
+              .makeRecord("add a spare or removed node to the cluster (etcdctl member add)")
               .select(EtcdFaults::select)
               .refuse(EtcdFaults::requireLeader)
               .apply(active -> changeMember(active, MembershipChange.Kind.ADD_VOTER))
@@ -129,7 +119,7 @@ final class EtcdFaults {
           FaultType.of(GROUP, "remove-member", RemoveMember.class)
               .on(MEMBER)
               .atOnce()
-              .make("remove a member (etcdctl member remove)", args -> new RemoveMember())
+              .makeRecord("remove a member (etcdctl member remove)")
               .select(EtcdFaults::select)
               .refuse(EtcdFaults::requireLeader)
               .apply(active -> changeMember(active, MembershipChange.Kind.REMOVE))

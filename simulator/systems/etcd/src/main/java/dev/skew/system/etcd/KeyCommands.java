@@ -1,6 +1,5 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.system.etcd.EtcdCommands.VIA;
 import static dev.skew.system.etcd.EtcdCommands.answered;
 import static dev.skew.system.etcd.EtcdCommands.console;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
@@ -64,15 +63,7 @@ final class KeyCommands {
                   .with(VALUE, Put::value)
                   .with(KEY_LEASE, Put::lease)
                   .with(DEADLINE, Put::timeout)
-                  .make(
-                      "write a key that no workload uses (etcdctl put)",
-                      args ->
-                          new Put(
-                              args.get(VIA),
-                              args.get(KEY),
-                              args.get(VALUE),
-                              args.get(KEY_LEASE),
-                              args.get(DEADLINE)))
+                  .makeRecord("write a key that no workload uses (etcdctl put)")
                   .phrase(
                       "set the key {key} to {value}[, with the lease {lease}][, through {via}][, waiting at most {timeout}]"),
               KeyCommands::put),
@@ -82,11 +73,7 @@ final class KeyCommands {
                   .with(KEY, Delete::key)
                   .with(END, Delete::end)
                   .with(DEADLINE, Delete::timeout)
-                  .make(
-                      "delete keys that no workload uses (etcdctl del)",
-                      args ->
-                          new Delete(
-                              args.get(VIA), args.get(KEY), args.get(END), args.get(DEADLINE)))
+                  .makeRecord("delete keys that no workload uses (etcdctl del)")
                   .phrase(
                       "delete the key {key}[ and those up to {end}][, through {via}][, waiting at most {timeout}]"),
               KeyCommands::delete),
@@ -95,27 +82,22 @@ final class KeyCommands {
                   .withoutNodes()
                   .with(LEASE, GrantLease::lease)
                   .with(TTL, GrantLease::ttl)
-                  .make(
-                      "create a lease (etcdctl lease grant)",
-                      args -> new GrantLease(args.get(VIA), args.get(LEASE), args.get(TTL)))
+                  .makeRecord("create a lease (etcdctl lease grant)")
                   .phrase("create the lease {lease} for {ttl}[, through {via}]"),
               KeyCommands::grant),
           answered(
               request("lease-revoke", RevokeLease.class)
                   .withoutNodes()
                   .with(LEASE, RevokeLease::lease)
-                  .make(
-                      "end a lease and delete its keys (etcdctl lease revoke)",
-                      args -> new RevokeLease(args.get(VIA), args.get(LEASE)))
+                  .makeRecord("end a lease and delete its keys (etcdctl lease revoke)")
                   .phrase("end the lease {lease}[, through {via}]"),
               KeyCommands::revoke),
           answered(
               request("mirror", Mirror.class)
                   .on(SOURCE)
                   .with(PREFIX, Mirror::prefix)
-                  .make(
-                      "copy keys to another cluster, overwriting its values (etcdctl make-mirror)",
-                      args -> new Mirror(args.get(VIA), args.get(PREFIX)))
+                  .makeRecord(
+                      "copy keys to another cluster, overwriting its values (etcdctl make-mirror)")
                   .phrase("copy the keys[ under {prefix}][ from {via}] to another cluster"),
               KeyCommands::mirror));
 

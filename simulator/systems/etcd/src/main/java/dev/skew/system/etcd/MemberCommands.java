@@ -1,6 +1,5 @@
 package dev.skew.system.etcd;
 
-import static dev.skew.system.etcd.EtcdCommands.VIA;
 import static dev.skew.system.etcd.EtcdCommands.action;
 import static dev.skew.system.etcd.EtcdCommands.answered;
 import static dev.skew.system.etcd.EtcdCommands.etcd;
@@ -54,34 +53,27 @@ final class MemberCommands {
                   .on(MEMBER)
                   .with(LEARNER, AddMember::isLearner)
                   .with(MANUAL, AddMember::isManual)
-                  .make(
-                      "add a member, which joins once it starts without data (etcdctl member add)",
-                      args -> new AddMember(args.get(VIA), args.get(LEARNER), args.get(MANUAL)))
+                  .makeRecord(
+                      "add a member, which joins once it starts without data (etcdctl member add)")
                   .phrase(
                       "add a member[{learner} as a learner][{manual} by hand][, through {via}]"),
               MemberCommands::add),
           answered(
               request("member-promote", PromoteMember.class)
                   .on(MEMBER)
-                  .make(
-                      "make a learner a voter (etcdctl member promote)",
-                      args -> new PromoteMember(args.get(VIA)))
+                  .makeRecord("make a learner a voter (etcdctl member promote)")
                   .phrase("make a learner a voter[, through {via}]"),
               MemberCommands::promote),
           answered(
               request("member-remove", RemoveMember.class)
                   .on(MEMBER)
-                  .make(
-                      "remove a member from one cluster (etcdctl member remove)",
-                      args -> new RemoveMember(args.get(VIA)))
+                  .makeRecord("remove a member from one cluster (etcdctl member remove)")
                   .phrase("remove a member[, through {via}]"),
               (active, via) -> change(active, via, MembershipChange.Kind.REMOVE)),
           answered(
               request("move-leader", MoveLeader.class)
                   .on(MEMBER)
-                  .make(
-                      "ask one of several leaders to hand over (etcdctl move-leader)",
-                      args -> new MoveLeader(args.get(VIA)))
+                  .makeRecord("ask one of several leaders to hand over (etcdctl move-leader)")
                   .phrase("hand over leadership[, through {via}]"),
               MemberCommands::moveLeader),
           action("failed-call", FailedCall.class)
@@ -89,9 +81,7 @@ final class MemberCommands {
               .with(METHOD, FailedCall::method)
               .with(CODE, FailedCall::code)
               .with(TOOK, FailedCall::took)
-              .make(
-                  "count a failed call of etcdctl in a member's gRPC metrics",
-                  args -> new FailedCall(args.get(METHOD), args.get(CODE), args.get(TOOK)))
+              .makeRecord("count a failed call of etcdctl in a member's gRPC metrics")
               .phrase("count a {method} call that failed with {code}[ after {took}]")
               .apply(MemberCommands::countFailure));
 

@@ -72,29 +72,22 @@ final class RecoveryFaults {
   static final List<FaultType<?>> ALL =
       EtcdCommands.declare(
           action("lose-data", LoseData.class)
-              .make(
-                  "erase data directories; a member fails to start while its peers remember it",
-                  args -> new LoseData())
+              .makeRecord(
+                  "erase data directories; a member fails to start while its peers remember it")
               .apply(RecoveryFaults::erase),
           action("wipe", EtcdAction.Wipe.class)
-              .make(
-                  "delete data directories on purpose (rm -rf /var/lib/etcd)",
-                  args -> new EtcdAction.Wipe())
+              .makeRecord("delete data directories on purpose (rm -rf /var/lib/etcd)")
               .apply(RecoveryFaults::erase),
           action("chown", EtcdAction.Chown.class)
               .with(OWNER, EtcdAction.Chown::owner)
-              .make(
-                  "change the owner of data directories (chown -R)",
-                  args -> new EtcdAction.Chown(args.get(OWNER)))
+              .makeRecord("change the owner of data directories (chown -R)")
               .phrase("change the owner of the data directory to {owner}")
               .apply(RecoveryFaults::chown),
           action("snapshot-save", SaveSnapshot.class)
               .onNodes(NodeSelector.ALL, "members to try; the first one that serves is used")
               .with(FILE, SaveSnapshot::file)
               .with(TIMEOUT, SaveSnapshot::timeout)
-              .make(
-                  "save a member's database (etcdctl snapshot save)",
-                  args -> new SaveSnapshot(args.get(FILE), args.get(TIMEOUT)))
+              .makeRecord("save a member's database (etcdctl snapshot save)")
               .phrase("save a snapshot as {file}[, with a timeout of {timeout}]")
               .refuse(RecoveryFaults::refuseSave)
               .apply(RecoveryFaults::save)
@@ -102,18 +95,14 @@ final class RecoveryFaults {
           action("snapshot-status", SnapshotStatus.class)
               .withoutNodes()
               .with(FILE, SnapshotStatus::file)
-              .make(
-                  "show the revision and size of a snapshot (etcdctl snapshot status)",
-                  args -> new SnapshotStatus(args.get(FILE)))
+              .makeRecord("show the revision and size of a snapshot (etcdctl snapshot status)")
               .phrase("inspect the snapshot {file}")
               .apply(RecoveryFaults::describe)
               .answered(),
           action("snapshot-delete", EtcdAction.DeleteSnapshot.class)
               .withoutNodes()
               .with(FILE, EtcdAction.DeleteSnapshot::file)
-              .make(
-                  "delete a snapshot and all its copies (rm)",
-                  args -> new EtcdAction.DeleteSnapshot(args.get(FILE)))
+              .makeRecord("delete a snapshot and all its copies (rm)")
               .phrase("delete the snapshot {file}")
               .refuse(active -> refuseMissing(active, active.fault().file()))
               .referringTo(EtcdAction.DeleteSnapshot::file, EtcdReason.NO_SNAPSHOT)
@@ -124,11 +113,8 @@ final class RecoveryFaults {
               .with(MEMBERS, RestoreSnapshot::members)
               .with(BUMP, RestoreSnapshot::bumpRevision)
               .with(OFFLINE, RestoreSnapshot::isOffline)
-              .make(
-                  "stop the cluster and start a new one from a snapshot (etcdctl snapshot restore)",
-                  args ->
-                      new RestoreSnapshot(
-                          args.get(FILE), args.get(MEMBERS), args.get(BUMP), args.get(OFFLINE)))
+              .makeRecord(
+                  "stop the cluster and start a new one from a snapshot (etcdctl snapshot restore)")
               .phrase(
                   "restore the snapshot {file}[ for the members {members}]"
                       + "[{offline}, without starting them][, {bump-revision} revisions ahead]")
@@ -142,9 +128,7 @@ final class RecoveryFaults {
           action("force-new-cluster", ForceNewCluster.class)
               .on(SURVIVOR)
               .with(OFFLINE, ForceNewCluster::isOffline)
-              .make(
-                  "restart a member as the only voter (etcd --force-new-cluster)",
-                  args -> new ForceNewCluster(args.get(OFFLINE)))
+              .makeRecord("restart a member as the only voter (etcd --force-new-cluster)")
               .phrase(
                   "make a member the only voter of a new cluster"
                       + "[{offline}, without starting it]")
@@ -153,18 +137,15 @@ final class RecoveryFaults {
               .answered(),
           FaultType.of(GROUP, "expire-certificate", ExpireCertificate.class)
               .with(DELAY, ExpireCertificate::delay)
-              .make(
-                  "let certificates expire, and close the members' connections at that time",
-                  args -> new ExpireCertificate(args.get(DELAY)))
+              .makeRecord(
+                  "let certificates expire, and close the members' connections at that time")
               .phrase("let the certificate expire[ in {in}]")
               .apply(RecoveryFaults::expire)
               .undo(active -> active.nodes().forEach(node -> restoreCertificate(active, node))),
           action("renew-certificate", RenewCertificate.class)
               .onAllNodes()
               .with(VALIDITY, RenewCertificate::validity)
-              .make(
-                  "install new certificates; no restart is needed",
-                  args -> new RenewCertificate(args.get(VALIDITY)))
+              .makeRecord("install new certificates; no restart is needed")
               .phrase("install a new certificate that is valid for {validity}")
               .apply(RecoveryFaults::renew));
 

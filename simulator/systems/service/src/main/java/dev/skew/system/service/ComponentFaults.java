@@ -132,9 +132,7 @@ final class ComponentFaults {
     return verb("pool-leak", PoolLeak.class)
         .with(DEPENDENCY, PoolLeak::dependency)
         .with(SHARE, PoolLeak::share)
-        .make(
-            "leak connections from the pools of a service",
-            args -> new PoolLeak(args.get(SERVICE), args.get(DEPENDENCY), args.get(SHARE)))
+        .makeRecord("leak connections from the pools of a service")
         .phrase("make {service} leak {share} of its connections[ to {dependency}]")
         .validate(
             (leak, scope) ->
@@ -163,7 +161,7 @@ final class ComponentFaults {
             "a cache",
             verb("flush", Flush.class)
                 .atOnce()
-                .make("empty a shared cache", args -> new Flush(args.get(SERVICE)))
+                .makeRecord("empty a shared cache")
                 .phrase("empty the cache named {service}"))
         .apply(active -> intervene(active, ServiceInput.Action.FLUSH_CACHE));
   }
@@ -173,9 +171,7 @@ final class ComponentFaults {
             Kind.MessageQueue.class::isInstance,
             "a message queue",
             verb("poison", Poison.class)
-                .make(
-                    "publish a message that no consumer can process",
-                    args -> new Poison(args.get(SERVICE)))
+                .makeRecord("publish a message that no consumer can process")
                 .phrase("publish a message to {service} that no consumer can process"))
         .apply(active -> active.get(ServiceDeployment.class).poison().publish(active))
         .byApplication();
@@ -185,9 +181,7 @@ final class ComponentFaults {
     return verb("skip", Skip.class)
         .atOnce()
         .with(PARTITION, Skip::partition)
-        .make(
-            "dead-letter the failing messages that block a queue",
-            args -> new Skip(args.get(SERVICE), args.get(PARTITION)))
+        .makeRecord("dead-letter the failing messages that block a queue")
         .phrase("dead-letter the messages that block {service}[ in partition {partition}]")
         .locatedAt(Skip::service)
         .validate((skip, scope) -> ServiceScope.validate(scope, each -> checkPartition(skip, each)))
@@ -207,9 +201,7 @@ final class ComponentFaults {
     return verb("stale-address", StaleAddress.class)
         .atOnce()
         .with(STORE, StaleAddress::store)
-        .make(
-            "make running instances keep writing to the current primary after a failover",
-            args -> new StaleAddress(args.get(SERVICE), args.get(STORE)))
+        .makeRecord("make running instances keep writing to the current primary after a failover")
         .phrase("make {service} keep its address[ of {dependency}] after a failover")
         .validate(
             (stale, scope) ->
@@ -224,7 +216,7 @@ final class ComponentFaults {
         .withoutNodes()
         .with(NAME, Dns::name)
         .with(FAILURE, Dns::as)
-        .make("fail the lookups of a name", args -> new Dns(args.get(NAME), args.get(FAILURE)))
+        .makeRecord("fail the lookups of a name")
         .phrase("fail the DNS lookups of {name}[ with a {as}]")
         .validate(
             (dns, scope) ->
@@ -248,9 +240,7 @@ final class ComponentFaults {
             "an ingress with certificateExpiresIn",
             verb("certificate", Certificate.class)
                 .with(EXPIRES_IN, Certificate::expiresIn)
-                .make(
-                    "replace the certificate of an ingress",
-                    args -> new Certificate(args.get(SERVICE), args.get(EXPIRES_IN)))
+                .makeRecord("replace the certificate of an ingress")
                 .phrase("give {service} a certificate that expires in {expires-in}"))
         .apply(ComponentFaults::replaceCertificate)
         .byApplication();
@@ -262,9 +252,7 @@ final class ComponentFaults {
             "an external service",
             verb("rate-limit", RateLimit.class)
                 .with(LIMIT, RateLimit::perSecond)
-                .make(
-                    "change the rate limit of an external service",
-                    args -> new RateLimit(args.get(SERVICE), args.get(LIMIT)))
+                .makeRecord("change the rate limit of an external service")
                 .phrase("set the rate limit of {service} to {to}"))
         .apply(
             active ->

@@ -42,11 +42,7 @@ record ManualRequest(String to, String from, String endpoint, Duration timeout) 
           .with(FROM, ManualRequest::from)
           .with(ENDPOINT, ManualRequest::endpoint)
           .with(TIMEOUT, ManualRequest::timeout)
-          .make(
-              "send one HTTP request, as curl does; it is no action in a drill",
-              args ->
-                  new ManualRequest(
-                      args.get(TO), args.get(FROM), args.get(ENDPOINT), args.get(TIMEOUT)))
+          .makeRecord("send one HTTP request, as curl does; it is no action in a drill")
           .phrase(
               "send a request to {instance}[ for {endpoint}][ from {source}]"
                   + "[, with a timeout of {timeout}]")

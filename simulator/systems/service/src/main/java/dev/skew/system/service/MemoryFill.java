@@ -23,9 +23,7 @@ record MemoryFill(String service, double share) implements Fault {
           .withoutNodes()
           .with(ServiceFaults.SERVICE, MemoryFill::service)
           .with(TO, MemoryFill::share)
-          .make(
-              "fill the heap of a service, or the memory of a cache or a queue",
-              args -> new MemoryFill(args.get(ServiceFaults.SERVICE), args.get(TO)))
+          .makeRecord("fill the heap of a service, or the memory of a cache or a queue")
           .phrase("fill the memory of {service} to {to}")
           .validate((fill, scope) -> ServiceScope.validate(scope, fill::check))
           .locatedAt(MemoryFill::service)

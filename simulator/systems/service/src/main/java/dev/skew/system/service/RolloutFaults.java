@@ -161,14 +161,7 @@ final class RolloutFaults {
               .with(LAST, Rollback::last)
               .with(RELEASES, Rollback::releases)
               .with(VARIABLE, Rollback::variable)
-              .make(
-                  "withdraw the releases and variables that were rolled out to a service",
-                  args ->
-                      new Rollback(
-                          args.get(SERVICE),
-                          args.get(LAST),
-                          args.get(RELEASES),
-                          args.get(VARIABLE)))
+              .makeRecord("withdraw the releases and variables that were rolled out to a service")
               .phrase(
                   "roll back the changes of {service}[ to the variable {variable}]"
                       + "[{releases}, only releases][, only the last {last}]")

@@ -109,13 +109,7 @@ final class ServiceFaults {
                       .with(SERVICE, Slow::service)
                       .with(FACTOR, Slow::factor)
                       .with(ServiceFlags.WAITING, Slow::isWaiting)
-                      .make(
-                          "slow down a service",
-                          args ->
-                              new Slow(
-                                  args.get(SERVICE),
-                                  args.get(FACTOR),
-                                  args.get(ServiceFlags.WAITING)))
+                      .makeRecord("slow down a service")
                       .phrase("make {service} {factor} times slower"))
               .search(
                   SearchEntry.at(
@@ -131,14 +125,7 @@ final class ServiceFaults {
                       .with(FAILURE_RATIO, Fail::share)
                       .with(FAILURE_KIND, Fail::as)
                       .with(ServiceFlags.STATUS, Fail::status)
-                      .make(
-                          "fail requests to a service",
-                          args ->
-                              new Fail(
-                                  args.get(SERVICE),
-                                  args.get(FAILURE_RATIO),
-                                  args.get(FAILURE_KIND),
-                                  args.get(ServiceFlags.STATUS)))
+                      .makeRecord("fail requests to a service")
                       .phrase(
                           "fail {share} of the requests to {service}[ as {as}][, with status {status}]"))
               .search(
@@ -153,9 +140,7 @@ final class ServiceFaults {
               verb("overload", Overload.class)
                   .with(SERVICE, Overload::service)
                   .with(EXTRA_RATE, Overload::perSecond)
-                  .make(
-                      "add external load to a service",
-                      args -> new Overload(args.get(SERVICE), args.get(EXTRA_RATE)))
+                  .makeRecord("add external load to a service")
                   .phrase("send {service} an extra load of {rate}")),
           graphChange(
               verb("breaker", Breaker.class)
@@ -216,9 +201,7 @@ final class ServiceFaults {
           graphChange(
               verb("deadlines", Deadlines.class)
                   .with(SWITCH, Deadlines::state)
-                  .make(
-                      "propagate deadlines so that services drop expired requests",
-                      args -> new Deadlines(args.get(SWITCH)))
+                  .makeRecord("propagate deadlines so that services drop expired requests")
                   .phrase("turn the propagation of deadlines {state}")),
           graphChange(
               verb("shed", Shed.class)
@@ -233,7 +216,7 @@ final class ServiceFaults {
           graphChange(
               verb("admit", Admit.class)
                   .with(ADMITTED, Admit::share)
-                  .make("admit only a fixed subset of users", args -> new Admit(args.get(ADMITTED)))
+                  .makeRecord("admit only a fixed subset of users")
                   .phrase("admit {share} of the users")),
           graphChange(
               verb("cache", Cache.class)

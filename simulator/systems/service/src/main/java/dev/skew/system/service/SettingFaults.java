@@ -81,9 +81,7 @@ final class SettingFaults {
               .with(EDGE, PoolSize::edge)
               .with(SIZE, PoolSize::size)
               .with(WAIT, PoolSize::maxWait)
-              .make(
-                  "set the size of a connection pool",
-                  args -> new PoolSize(args.get(EDGE), args.get(SIZE), args.get(WAIT)))
+              .makeRecord("set the size of a connection pool")
               .phrase(
                   "set the connection pool[ of the call {edge}] to {size} connections"
                       + "[ and a wait of {wait}]")
@@ -97,9 +95,7 @@ final class SettingFaults {
               .with(SETTING, Reset::setting)
               .with(ANY_SERVICE, Reset::service)
               .with(ANY_EDGE, Reset::edge)
-              .make(
-                  "restore the configured value of a setting",
-                  args -> new Reset(args.get(SETTING), args.get(ANY_SERVICE), args.get(ANY_EDGE)))
+              .makeRecord("restore the configured value of a setting")
               .phrase(
                   "restore the configured {setting} setting[ of {service}][ of the call {edge}]")
               .validate((reset, scope) -> check(reset.service(), reset.edge(), scope))

@@ -35,9 +35,7 @@ record SingleFailure(String service, String endpoint) implements Fault {
           .atOnce()
           .with(SERVICE, SingleFailure::service)
           .with(ENDPOINT, SingleFailure::endpoint)
-          .make(
-              "fail the next request, job run or probe of a service's first instance",
-              args -> new SingleFailure(args.get(SERVICE), args.get(ENDPOINT)))
+          .makeRecord("fail the next request, job run or probe of a service's first instance")
           .phrase("make {service} fail once[ at {endpoint}]")
           .validate((failure, scope) -> ServiceScope.validate(scope, failure::check))
           .locatedAt(SingleFailure::service)

@@ -14,9 +14,7 @@ final class NodeRemoval {
       FaultType.of(StoreSystem.ROLE, "remove", StorageAction.Remove.class)
           .on(Flag.node("node", "NODE", "store node", "node to remove"))
           .atOnce()
-          .make(
-              "remove a node for good, and copy its ranges to the next nodes on the ring",
-              args -> new StorageAction.Remove())
+          .makeRecord("remove a node for good, and copy its ranges to the next nodes on the ring")
           .select((fault, selector, choices) -> choices.ofRole(StoreSystem.ROLE, selector))
           .refuse(StoreFaults::refuseVote)
           .apply(NodeRemoval::remove)

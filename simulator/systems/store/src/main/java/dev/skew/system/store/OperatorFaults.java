@@ -42,14 +42,12 @@ final class OperatorFaults {
   static final List<FaultType<?>> ALL =
       StorageFaults.onStores(
           command("enable-compaction", EnableCompaction.class)
-              .make("turn automatic compaction on", args -> new EnableCompaction())
+              .makeRecord("turn automatic compaction on")
               .validate(StorageFaults::requireEngine)
               .apply(active -> StorageFaults.removeRestrictions(active, DisableCompaction.class)),
           command("set-throughput", SetThroughput.class)
               .with(THROUGHPUT, SetThroughput::bytesPerSecond)
-              .make(
-                  "set the throughput of compaction, in place of any throttle",
-                  args -> new SetThroughput(args.get(THROUGHPUT)))
+              .makeRecord("set the throughput of compaction, in place of any throttle")
               .phrase("set the throughput of compaction to {throughput} per second")
               .validate(StorageFaults::requireEngine)
               .apply(OperatorFaults::setThroughput),
@@ -66,9 +64,7 @@ final class OperatorFaults {
           command("set-timeout", SetTimeout.class)
               .with(WRITE, SetTimeout::isWrite)
               .with(TO, SetTimeout::timeout)
-              .make(
-                  "set a coordinator timeout until the next restart",
-                  args -> new SetTimeout(args.get(WRITE), args.get(TO)))
+              .makeRecord("set a coordinator timeout until the next restart")
               .phrase("set the read timeout of the coordinator to {to}")
               .phraseIf("--write", "set the write timeout of the coordinator to {to}")
               .refuse(StorageFaults::requireUp)
@@ -79,17 +75,16 @@ final class OperatorFaults {
                           new StoreOrder.SetTimeout(
                               active.fault().isWrite(), active.fault().timeout().toNanos()))),
           command("rebuild", Rebuild.class)
-              .make("fetch the ranges of nodes from one other replica each", args -> new Rebuild())
+              .makeRecord("fetch the ranges of nodes from one other replica each")
               .refuse(StorageFaults::requireUp)
               .apply(active -> sendOrder(active, new StoreOrder.Rebuild())),
           command("drain", Drain.class)
-              .make("flush, and stop serving until the next restart", args -> new Drain())
+              .makeRecord("flush, and stop serving until the next restart")
               .refuse(StorageFaults::requireUp)
               .apply(OperatorFaults::drain),
           command("delete-volume", DeleteVolume.class)
-              .make(
-                  "give nodes an empty disk at their next start, which ends false responses",
-                  args -> new DeleteVolume())
+              .makeRecord(
+                  "give nodes an empty disk at their next start, which ends false responses")
               .apply(OperatorFaults::deleteVolume));
 
   private OperatorFaults() {}

@@ -53,22 +53,18 @@ final class StorageFaults {
       onStores(
           FaultType.of("store", "throttle-compaction", ThrottleCompaction.class)
               .with(THROUGHPUT, ThrottleCompaction::bytesPerSecond)
-              .make(
-                  "limit the throughput of compaction, so that SSTables accumulate",
-                  args -> new ThrottleCompaction(args.get(THROUGHPUT)))
+              .makeRecord("limit the throughput of compaction, so that SSTables accumulate")
               .phrase("throttle compaction to {throughput} per second")
               .validate(StorageFaults::requireEngine)
               .reconcile(StorageFaults::updateCompaction),
           FaultType.of("store", "disable-compaction", DisableCompaction.class)
-              .make("turn automatic compaction off", args -> new DisableCompaction())
+              .makeRecord("turn automatic compaction off")
               .validate(StorageFaults::requireEngine)
               .reconcile(StorageFaults::updateCompaction),
           FaultType.of("store", "resume-compaction", ResumeCompaction.class)
               .onAllNodes()
               .atOnce()
-              .make(
-                  "restore automatic compaction and its configured throughput",
-                  args -> new ResumeCompaction())
+              .makeRecord("restore automatic compaction and its configured throughput")
               .validate(StorageFaults::requireEngine)
               .apply(active -> removeRestrictions(active, Restriction.class)));
 
@@ -77,7 +73,7 @@ final class StorageFaults {
           FaultType.of("store", "flush", Flush.class)
               .onAllNodes()
               .atOnce()
-              .make("write the memtables to SSTables", args -> new Flush())
+              .makeRecord("write the memtables to SSTables")
               .validate(StorageFaults::requireEngine)
               .refuse(StorageFaults::requireUp)
               .apply(active -> sendOrder(active, new StoreOrder.Flush())),
@@ -85,9 +81,7 @@ final class StorageFaults {
               .onAllNodes()
               .atOnce()
               .with(KEYSPACE, Compact::keyspace)
-              .make(
-                  "merge all SSTables and purge expired tombstones",
-                  args -> new Compact(args.get(KEYSPACE)))
+              .makeRecord("merge all SSTables and purge expired tombstones")
               .phrase("merge all SSTables[ of {keyspace}]")
               .validate(
                   (compact, scope) ->
@@ -101,9 +95,7 @@ final class StorageFaults {
               .atOnce()
               .with(KEYSPACE, Repair::keyspace)
               .with(PRIMARY, Repair::isPrimaryOnly)
-              .make(
-                  "synchronize the token ranges of nodes with their other replicas",
-                  args -> new Repair(args.get(KEYSPACE), args.get(PRIMARY)))
+              .makeRecord("synchronize the token ranges of nodes with their other replicas")
               .phrase("repair the[{primary-range} primary] token ranges[ of {keyspace}]")
               .validate((repair, scope) -> checkKeyspace(repair.keyspace(), scope))
               .refuse(StorageFaults::requireUp)
@@ -115,8 +107,7 @@ final class StorageFaults {
                               active.fault().keyspace(), active.fault().isPrimaryOnly()))),
           FaultType.of("store", "wipe", Wipe.class)
               .atOnce()
-              .make(
-                  "delete the data of stopped nodes, so that they start empty", args -> new Wipe())
+              .makeRecord("delete the data of stopped nodes, so that they start empty")
               .refuse(StorageFaults::requireStopped)
               .apply(OperatorFaults::wipe));
 

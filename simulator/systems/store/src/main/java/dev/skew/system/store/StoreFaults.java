@@ -49,9 +49,7 @@ final class StoreFaults {
               .atOnce()
               .with(LIFT, QuarantineAct::isLift)
               .with(FORCE, QuarantineAct::isForced)
-              .make(
-                  "quarantine a store node by majority vote, so that peers ignore it",
-                  args -> new QuarantineAct(args.get(LIFT), args.get(FORCE)))
+              .makeRecord("quarantine a store node by majority vote, so that peers ignore it")
               .phrase("quarantine a store node[{force} by force]")
               .phraseIf("--lift", "lift the quarantine of a store node[{force} by force]")
               .select(StoreFaults::selectQuarantined)
@@ -65,9 +63,7 @@ final class StoreFaults {
               .with(KEYSPACE, Merge::keyspace)
               .with(KEY_FLAG, Merge::key)
               .with(KEEP, Merge::keep)
-              .make(
-                  "resolve conflicts by merging siblings",
-                  args -> new Merge(args.get(KEYSPACE), args.get(KEY_FLAG), args.get(KEEP)))
+              .makeRecord("resolve conflicts by merging siblings")
               .phrase("merge the siblings[ of the key {key}][ in {keyspace}][, keeping {keep}]")
               .validate(
                   (merge, scope) ->
@@ -80,9 +76,7 @@ final class StoreFaults {
           FaultType.of("store", "timeout", StoreTimeout.class)
               .withoutNodes()
               .with(FACTOR, StoreTimeout::factor)
-              .make(
-                  "increase the time that coordinators wait for replicas",
-                  args -> new StoreTimeout(args.get(FACTOR)))
+              .makeRecord("increase the time that coordinators wait for replicas")
               .phrase("multiply the timeouts of coordinators by {factor}")
               .select((fault, selector, choices) -> choices.of(selector))
               .preflight((fault, nodes, choices) -> requireStore(choices.scope()))

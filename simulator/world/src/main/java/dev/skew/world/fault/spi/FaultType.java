@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * execution, drills and fault search all derive from it, and from its entry in the {@linkplain
  * FaultProvider#faultCatalogs catalog} of its system.
  *
- * <p>Start with {@link #of}, declare the syntax, end it with {@code make}, then add the behavior. A
- * declaration is shared by all runs, so it must hold no state.
+ * <p>Start with {@link #of}, declare the syntax, end it with {@code makeRecord} or {@code make},
+ * then add the behavior. A declaration is shared by all runs, so it must hold no state.
  */
 public final class FaultType<F extends Fault> {
 

@@ -1,5 +1,6 @@
 package dev.skew.world.fault.spi;
 
+import dev.skew.kernel.RecordFactory;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultCommand.Require;
 import dev.skew.world.fault.NodeSelector;
@@ -185,6 +186,13 @@ public record Verb<F extends Fault>(
     public <T> Builder<F> with(Flag<T> flag, Function<F, T> get) {
       bindings.add(new Binding<>(flag, get));
       return this;
+    }
+
+    /** Completes the syntax of a record whose components are the flags, in order. */
+    public FaultType<F> makeRecord(String summary) {
+      List<Function<Arguments, ?>> readers = new ArrayList<>();
+      bindings.forEach(binding -> readers.add(args -> args.get(binding.flag())));
+      return make(summary, RecordFactory.of(type, readers));
     }
 
     public FaultType<F> make(String summary, Function<Arguments, F> make) {

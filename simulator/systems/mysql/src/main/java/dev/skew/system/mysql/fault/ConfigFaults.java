@@ -45,9 +45,7 @@ public final class ConfigFaults {
           .with(VARIABLE, SetGlobal::variable)
           .with(VALUE, SetGlobal::value)
           .with(SCOPE, SetGlobal::scope)
-          .make(
-              "change a variable (SET GLOBAL, SET PERSIST)",
-              args -> new SetGlobal(args.get(VARIABLE), args.get(VALUE), args.get(SCOPE)))
+          .makeRecord("change a variable (SET GLOBAL, SET PERSIST)")
           .phrase("set {variable} to {value}[, with the scope {scope}]")
           .select(ServerFaults::select)
           .refuse(refusal((set, view) -> refuseSet(set.variable(), view)))
@@ -62,9 +60,7 @@ public final class ConfigFaults {
       List.of(
           action("reset-persist", ResetPersist.class)
               .with(RESET_VARIABLE, ResetPersist::variable)
-              .make(
-                  "remove persisted variables (RESET PERSIST)",
-                  args -> new ResetPersist(args.get(RESET_VARIABLE)))
+              .makeRecord("remove persisted variables (RESET PERSIST)")
               .phrase("remove the persisted variables[ named {variable}]")
               .select(ServerFaults::select)
               .refuse(refusal(ConfigFaults::refuseReset))

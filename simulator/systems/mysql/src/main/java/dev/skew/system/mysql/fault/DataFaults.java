@@ -71,9 +71,7 @@ public final class DataFaults {
   public static final List<FaultType<?>> ALL =
       List.of(
           command("metadata-lock", MetadataLock.class)
-              .make(
-                  "leave a transaction open, and run ALTER TABLE on the primary",
-                  args -> new MetadataLock())
+              .makeRecord("leave a transaction open, and run ALTER TABLE on the primary")
               .select(ServerFaults::select)
               .refuse(DataFaults::refuseMetadataLock)
               .apply(DataFaults::blockTable)
@@ -140,9 +138,7 @@ public final class DataFaults {
               .apply(execute(DeleteHeartbeat::statement)),
           action("commit-empty", CommitEmpty.class)
               .with(GTID, CommitEmpty::gtid)
-              .make(
-                  "commit an empty transaction, so that a GTID is skipped (gtid_next)",
-                  args -> new CommitEmpty(args.get(GTID)))
+              .makeRecord("commit an empty transaction, so that a GTID is skipped (gtid_next)")
               .phrase("skip the transaction {gtid}")
               .select(ServerFaults::select)
               .validate((empty, scope) -> SourceFaults.checkServer(empty.gtid().server(), scope))
@@ -150,9 +146,7 @@ public final class DataFaults {
               .apply(execute(empty -> new AdminStatement.CommitEmpty(empty.gtid()))),
           action("alter-table", AlterTable.class)
               .with(LOCK_WAIT, AlterTable::lockWait)
-              .make(
-                  "start an instant ALTER TABLE, which waits for open transactions",
-                  args -> new AlterTable(args.get(LOCK_WAIT)))
+              .makeRecord("start an instant ALTER TABLE, which waits for open transactions")
               .phrase(
                   "start an ALTER TABLE that waits for open transactions"
                       + "[, for at most {lock-wait-timeout}]")

@@ -84,7 +84,7 @@ public final class MysqlFaults {
           FaultType.of("throttle", "replication", Throttle.class)
               .on(REPLICAS)
               .with(LATENCY, Throttle::latency)
-              .make("delay replication (SOURCE_DELAY)", args -> new Throttle(args.get(LATENCY)))
+              .makeRecord("delay replication (SOURCE_DELAY)")
               .phrase("delay replication by {latency}")
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
@@ -100,7 +100,7 @@ public final class MysqlFaults {
           FaultType.of("replication", "stop", Stop.class)
               .on(SERVERS)
               .with(THREAD, Stop::threads)
-              .make("stop replication threads", args -> new Stop(args.get(THREAD)))
+              .makeRecord("stop replication threads")
               .phrase("stop the replication threads")
               .phraseIf("--thread io", "stop the receiver thread of replication")
               .phraseIf("--thread sql", "stop the applier thread of replication")
@@ -122,7 +122,7 @@ public final class MysqlFaults {
                       "--thread io")),
           action("start", Start.class, SERVERS)
               .with(THREAD, Start::threads)
-              .make("start replication threads", args -> new Start(args.get(THREAD)))
+              .makeRecord("start replication threads")
               .phrase("start the replication threads")
               .phraseIf("--thread io", "start the receiver thread of replication")
               .phraseIf("--thread sql", "start the applier thread of replication")
@@ -131,7 +131,7 @@ public final class MysqlFaults {
               .apply(MysqlFaults::start),
           action("promote", Promote.class, CANDIDATE)
               .with(FORCE, Promote::force)
-              .make("promote a replica to primary", args -> new Promote(args.get(FORCE)))
+              .makeRecord("promote a replica to primary")
               .phrase("promote a replica to primary[{force} by force]")
               .select(MysqlFaults::select)
               .refuse(
@@ -144,9 +144,7 @@ public final class MysqlFaults {
           action("follow", Follow.class, SERVERS)
               .with(SOURCE, Follow::source)
               .with(FOLLOW_FORCE, Follow::force)
-              .make(
-                  "change the replication source of servers",
-                  args -> new Follow(args.get(SOURCE), args.get(FOLLOW_FORCE)))
+              .makeRecord("change the replication source of servers")
               .phrase("replicate from {source}[{force}, by force]")
               .select(MysqlFaults::select)
               .preflight(
@@ -171,15 +169,13 @@ public final class MysqlFaults {
               .refuse(ServerFaults::refuseIfDown)
               .apply(active -> sendCommand(active, new ReplicaOrder.ReadOnly(active.fault().on()))),
           action("rebuild", Rebuild.class, SERVERS)
-              .make("rebuild replicas by cloning their source", args -> new Rebuild())
+              .makeRecord("rebuild replicas by cloning their source")
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .apply(active -> sendCommand(active, new ReplicaOrder.Rebuild())),
           action("add-replica", AddReplica.class, SERVER)
               .with(RECOVERY, AddReplica::recovery)
-              .make(
-                  "add a server as a replica of the primary",
-                  args -> new AddReplica(args.get(RECOVERY)))
+              .makeRecord("add a server as a replica of the primary")
               .phrase("add a replica[, with {recovery} recovery]")
               .select(MysqlFaults::select)
               .refuse(
@@ -193,7 +189,7 @@ public final class MysqlFaults {
                           active,
                           admin(active).join(active.nodes().get(0), active.fault().recovery()))),
           action("remove-replica", RemoveReplica.class, SERVERS)
-              .make("remove replicas from the replica set", args -> new RemoveReplica())
+              .makeRecord("remove replicas from the replica set")
               .select(MysqlFaults::select)
               .refuse(active -> refuse(active, MysqlAdmin::requireReplica))
               .apply(active -> sendCommand(active, new ReplicaOrder.Leave())));

@@ -88,9 +88,7 @@ public final class ServerFaults {
       List.of(
           command("connection-leak", ConnectionLeak.class)
               .with(RATE, ConnectionLeak::perSecond)
-              .make(
-                  "start a client that opens connections and never closes them",
-                  args -> new ConnectionLeak(args.get(RATE)))
+              .makeRecord("start a client that opens connections and never closes them")
               .phrase("leak connections to MySQL at {rate}")
               .select(ServerFaults::select)
               .refuse(active -> refuse(active, ServerFaults::refuseLeak))
@@ -98,9 +96,7 @@ public final class ServerFaults {
               .byApplication(),
           command("long-transaction", LongTransaction.class)
               .with(ROWS, LongTransaction::rowRatio)
-              .make(
-                  "leave a transaction open that holds row locks",
-                  args -> new LongTransaction(args.get(ROWS)))
+              .makeRecord("leave a transaction open that holds row locks")
               .phrase("leave a transaction open that locks {rows} of the rows")
               .select(ServerFaults::select)
               .refuse(
@@ -115,9 +111,7 @@ public final class ServerFaults {
               .with(ID, Kill::thread)
               .with(KILLED_USER, Kill::user)
               .with(QUERY, Kill::isQueryOnly)
-              .make(
-                  "kill a connection, or all connections of a user (KILL)",
-                  args -> new Kill(args.get(ID), args.get(KILLED_USER), args.get(QUERY)))
+              .makeRecord("kill a connection, or all connections of a user (KILL)")
               .phrase("kill the connection[ {id}][ of {user}]")
               .phraseIf("--query", "kill the statement of the connection[ {id}][ of {user}]")
               .select(ServerFaults::select)
@@ -143,16 +137,14 @@ public final class ServerFaults {
                           new ServerOrder.LockAccount(account(fault.user()), fault.isLocked()))),
           ConfigFaults.SET,
           action("flush-binlogs", FlushBinlogs.class)
-              .make("start a new binary log file (FLUSH BINARY LOGS)", args -> new FlushBinlogs())
+              .makeRecord("start a new binary log file (FLUSH BINARY LOGS)")
               .select(ServerFaults::select)
               .refuse(ServerFaults::refuseIfDown)
               .apply(send(fault -> new ServerOrder.FlushLogs())),
           action("purge-binlogs", PurgeBinlogs.class)
               .with(TO, PurgeBinlogs::before)
               .with(OLDER_THAN, PurgeBinlogs::minAge)
-              .make(
-                  "delete old binary log files (PURGE BINARY LOGS)",
-                  args -> new PurgeBinlogs(args.get(TO), args.get(OLDER_THAN)))
+              .makeRecord("delete old binary log files (PURGE BINARY LOGS)")
               .phrase("delete the binary logs[ before {to}][ that are older than {older-than}]")
               .select(ServerFaults::select)
               .refuse(refusal(ServerFaults::refusePurge))

@@ -94,33 +94,26 @@ public final class SourceFaults {
               .apply(SourceFaults::changeSource),
           action("change-delay", ChangeDelay.class)
               .with(DELAY, ChangeDelay::delay)
-              .make(
-                  "set SOURCE_DELAY, in place of any replication throttle",
-                  args -> new ChangeDelay(args.get(DELAY)))
+              .makeRecord("set SOURCE_DELAY, in place of any replication throttle")
               .phrase("set the replication delay to {to}")
               .select(ServerFaults::select)
               .refuse(active -> refuseIf(active, ReplicaStatus::sqlRunning, SQL_RUNNING))
               .apply(SourceFaults::changeDelay),
           action("reset-replica", ResetReplica.class)
               .with(RESET_ALL, ResetReplica::isAll)
-              .make(
-                  "delete the relay log of a stopped replica (RESET REPLICA)",
-                  args -> new ResetReplica(args.get(RESET_ALL)))
+              .makeRecord("delete the relay log of a stopped replica (RESET REPLICA)")
               .phrase("delete the relay log[{all} and the replication settings]")
               .select(ServerFaults::select)
               .refuse(active -> refuseIf(active, SourceFaults::isRunning, RUNNING))
               .apply(SourceFaults::reset),
           action("allow-administrators", AllowAdministrators.class)
-              .make(
-                  "turn super_read_only off and keep read_only", args -> new AllowAdministrators())
+              .makeRecord("turn super_read_only off and keep read_only")
               .select(ServerFaults::select)
               .refuse(ServerFaults::refuseIfDown)
               .apply(send(fault -> new ServerOrder.AllowAdministrators())),
           action("allow-donors", AllowDonors.class)
               .with(DONORS, AllowDonors::donors)
-              .make(
-                  "set clone_valid_donor_list until the server restarts",
-                  args -> new AllowDonors(args.get(DONORS)))
+              .makeRecord("set clone_valid_donor_list until the server restarts")
               .phrase("allow cloning from {donors}")
               .select(ServerFaults::select)
               .validate(
@@ -130,9 +123,8 @@ public final class SourceFaults {
               .apply(send(allow -> new ServerOrder.AllowDonors(addresses(allow)))),
           action("clone", CloneInstance.class)
               .with(DONOR, CloneInstance::donor)
-              .make(
-                  "replace the data with a copy of another server, and restart (CLONE INSTANCE)",
-                  args -> new CloneInstance(args.get(DONOR)))
+              .makeRecord(
+                  "replace the data with a copy of another server, and restart (CLONE INSTANCE)")
               .phrase("replace the data with a clone of {donor}")
               .select(ServerFaults::select)
               .validate((clone, scope) -> checkServer(clone.donor(), scope))

@@ -89,18 +89,14 @@ public final class JobFaults {
           job(
               fault("connection-leak", ConnectionLeak.class)
                   .with(RATE, ConnectionLeak::perSecond)
-                  .make(
-                      "start a client that opens connections and never closes them",
-                      args -> new ConnectionLeak(args.get(RATE)))
+                  .makeRecord("start a client that opens connections and never closes them")
                   .phrase("leak connections to PostgreSQL at {rate}"),
               /* needsPrimary= */ false,
               (fault, client) -> new ConnectionLeakJob(client, fault.perSecond())),
           job(
                   fault("idle-transaction", IdleTransaction.class)
                       .with(ROWS, IdleTransaction::rowShare)
-                      .make(
-                          "leave a transaction open, which holds back vacuum",
-                          args -> new IdleTransaction(args.get(ROWS)))
+                      .makeRecord("leave a transaction open, which holds back vacuum")
                       .phrase("leave a transaction open[ that has updated {rows} of the rows]"),
                   /* needsPrimary= */ false,
                   (fault, client) -> new IdleTransactionJob(client, fault.rowShare()))
@@ -108,32 +104,26 @@ public final class JobFaults {
           job(
               fault("migration", Migration.class)
                   .with(LOCK_TIME, Migration::takes)
-                  .make(
-                      "rewrite the table under an exclusive lock",
-                      args -> new Migration(args.get(LOCK_TIME)))
+                  .makeRecord("rewrite the table under an exclusive lock")
                   .phrase("rewrite the table under an exclusive lock, which takes {takes}"),
               /* needsPrimary= */ true,
               (fault, client) -> MigrationJob.rewritingTable(client, fault.takes().toNanos())),
           job(
               fault("lock-queue", LockQueue.class)
-                  .make(
-                      "start an ALTER TABLE that waits for an idle transaction",
-                      args -> new LockQueue()),
+                  .makeRecord("start an ALTER TABLE that waits for an idle transaction"),
               /* needsPrimary= */ true,
               (fault, client) -> MigrationJob.behindReader(client)),
           job(
               fault("slow-query", SlowQuery.class)
                   .with(COUNT, SlowQuery::count)
-                  .make("run reports that do not end", args -> new SlowQuery(args.get(COUNT)))
+                  .makeRecord("run reports that do not end")
                   .phrase("run reports that do not end, {count} at a time"),
               /* needsPrimary= */ false,
               (fault, client) -> new SlowQueryJob(client, fault.count())),
           job(
               fault("deadlocks", Deadlocks.class)
                   .with(DEADLOCK_RATE, Deadlocks::perSecond)
-                  .make(
-                      "start a batch job whose sessions deadlock",
-                      args -> new Deadlocks(args.get(DEADLOCK_RATE)))
+                  .makeRecord("start a batch job whose sessions deadlock")
                   .phrase("start a batch job whose sessions deadlock at {rate}"),
               /* needsPrimary= */ true,
               (fault, client) -> new DeadlockJob(client, fault.perSecond())),
@@ -141,9 +131,7 @@ public final class JobFaults {
               fault("bulk-load", BulkLoad.class)
                   .with(WAL, BulkLoad::walBytes)
                   .with(TRANSACTIONS, BulkLoad::perSecond)
-                  .make(
-                      "start a batch job that updates rows",
-                      args -> new BulkLoad(args.get(WAL), args.get(TRANSACTIONS)))
+                  .makeRecord("start a batch job that updates rows")
                   .phrase(
                       "start a batch job that writes {wal} of WAL per second"
                           + "[, in transactions at {transactions}]"),

@@ -70,9 +70,7 @@ final class PatroniActions {
                   PostgresCommands.onPrimary("postgres", "stop", PostgresAction.Stop.class)
                       .atOnce()
                       .with(IMMEDIATE, PostgresAction.Stop::isImmediate)
-                      .make(
-                          "stop PostgreSQL, but not Patroni, which may start it again",
-                          args -> new PostgresAction.Stop(args.get(IMMEDIATE)))
+                      .makeRecord("stop PostgreSQL, but not Patroni, which may start it again")
                       .phrase("stop PostgreSQL[{immediate} at once], but not Patroni"),
                   PostgresCommands::refuseUnlessRunning)
               .answered()
@@ -80,9 +78,7 @@ final class PatroniActions {
           toAnyMember(
                   anyMember("switchover", Switchover.class)
                       .with(CANDIDATE, Switchover::candidate)
-                      .make(
-                          "move the leader key from a healthy leader to a standby",
-                          args -> new Switchover(args.get(CANDIDATE)))
+                      .makeRecord("move the leader key from a healthy leader to a standby")
                       .phrase("switch over to a standby[, namely {candidate}]"),
                   (action, api, response) ->
                       api.handOver(HandoverRequest.switchover(action.candidate()), response))
@@ -90,9 +86,7 @@ final class PatroniActions {
           toAnyMember(
                   anyMember("failover", Failover.class)
                       .with(REQUIRED_CANDIDATE, Failover::candidate)
-                      .make(
-                          "promote a member, whatever its lag if there is no leader",
-                          args -> new Failover(args.get(REQUIRED_CANDIDATE)))
+                      .makeRecord("promote a member, whatever its lag if there is no leader")
                       .phrase("fail over to a standby[, namely {candidate}]"),
                   (action, api, response) ->
                       api.handOver(HandoverRequest.failover(action.candidate()), response))
@@ -100,27 +94,24 @@ final class PatroniActions {
           toAnyMember(
               anyMember("edit-config", EditConfig.class)
                   .with(SET, EditConfig::changes)
-                  .make(
-                      "change the configuration of all members",
-                      args -> new EditConfig(args.get(SET)))
+                  .makeRecord("change the configuration of all members")
                   .phrase("set {set} in the configuration of Patroni"),
               (action, api, response) -> api.editConfig(action.changes(), response)),
           toEachMember(
               FaultType.of(GROUP, "restart", Restart.class)
                   .atOnce()
-                  .make("restart PostgreSQL in its current role", args -> new Restart()),
+                  .makeRecord("restart PostgreSQL in its current role"),
               (action, api, response) -> api.restart(response)),
           toEachMember(
               FaultType.of(GROUP, "reinit", Reinit.class)
                   .atOnce()
-                  .make("replace the data of a standby with a base backup", args -> new Reinit()),
+                  .makeRecord("replace the data of a standby with a base backup"),
               (action, api, response) -> api.reinitialize(response)),
           withPatroni(
                   FaultType.of(GROUP, "wipe", PostgresAction.Wipe.class)
                       .atOnce()
-                      .make(
-                          "delete the data of stopped members, which take a base backup when they start",
-                          args -> new PostgresAction.Wipe()),
+                      .makeRecord(
+                          "delete the data of stopped members, which take a base backup when they start"),
                   PatroniActions::refuseUnlessStopped)
               .apply(PatroniActions::wipe));
 

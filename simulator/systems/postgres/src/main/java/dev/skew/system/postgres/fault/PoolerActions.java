@@ -26,25 +26,20 @@ final class PoolerActions {
       List.of(
           declare(
               action("pause", PausePooler.class)
-                  .make(
-                      "make clients wait, and close server connections", args -> new PausePooler()),
+                  .makeRecord("make clients wait, and close server connections"),
               (action, pooler) -> pooler.setPaused(true)),
           declare(
-              action("resume", ResumePooler.class).make("end a pause", args -> new ResumePooler()),
+              action("resume", ResumePooler.class).makeRecord("end a pause"),
               (action, pooler) -> pooler.setPaused(false)),
           declare(
               action("reconnect", ReconnectPooler.class)
-                  .make(
-                      "replace each server connection once it is idle",
-                      args -> new ReconnectPooler()),
+                  .makeRecord("replace each server connection once it is idle"),
               (action, pooler) -> pooler.reconnect()),
           declare(
               action("set", SetPooler.class)
                   .with(NAME, SetPooler::name)
                   .with(VALUE, SetPooler::value)
-                  .make(
-                      "change a setting until the next restart",
-                      args -> new SetPooler(args.get(NAME), args.get(VALUE)))
+                  .makeRecord("change a setting until the next restart")
                   .phrase("set {name} to {value} in PgBouncer"),
               (action, pooler) -> pooler.set(action.name(), action.value())));
 

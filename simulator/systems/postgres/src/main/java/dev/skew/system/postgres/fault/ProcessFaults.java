@@ -23,15 +23,13 @@ public final class ProcessFaults {
       List.of(
           PatroniActions.withPatroni(
                   fault("freeze-patroni", FreezePatroni.class)
-                      .make(
-                          "stop Patroni with SIGSTOP, while PostgreSQL keeps running",
-                          args -> new FreezePatroni()),
+                      .makeRecord("stop Patroni with SIGSTOP, while PostgreSQL keeps running"),
                   PatroniActions::refuseUnlessResponding)
               .reconcile(ProcessFaults::updateFrozen)
               .search(searchOnPrimary("frozen Patroni", "")),
           fault("kill-postmaster", KillPostmaster.class)
               .atOnce()
-              .make("kill PostgreSQL, while Patroni keeps running", args -> new KillPostmaster())
+              .makeRecord("kill PostgreSQL, while Patroni keeps running")
               .select(PostgresCommands::select)
               .refuse(PostgresCommands::refuseUnlessRunning)
               .apply(

@@ -112,10 +112,7 @@ final class SqlActions {
                   .with(ROLE, LimitRole::role)
                   .with(CONNECTIONS, LimitRole::connections)
                   .with(NO_LOGIN, LimitRole::isLocked)
-                  .make(
-                      "set the login attributes of a role (ALTER ROLE)",
-                      args ->
-                          new LimitRole(args.get(ROLE), args.get(CONNECTIONS), args.get(NO_LOGIN)))
+                  .makeRecord("set the login attributes of a role (ALTER ROLE)")
                   .phrase(
                       "change the login of the role {name}"
                           + "[, with a limit of {connections} connections][{no-login}, and forbid it]"),
@@ -130,15 +127,13 @@ final class SqlActions {
               action("set", AlterSystem.class)
                   .with(PARAMETER, AlterSystem::parameter)
                   .with(VALUE, AlterSystem::value)
-                  .make(
-                      "set a parameter for the next reload (ALTER SYSTEM)",
-                      args -> new AlterSystem(args.get(PARAMETER), args.get(VALUE)))
+                  .makeRecord("set a parameter for the next reload (ALTER SYSTEM)")
                   .phrase("set {name} to {value} for the next reload"),
               (action, server) ->
                   server.data().alter(action.parameter(), action.value().orElse(null))),
           always(
               action("reload", Reload.class)
-                  .make("read the configuration files (pg_reload_conf)", args -> new Reload()),
+                  .makeRecord("read the configuration files (pg_reload_conf)"),
               (action, server) -> server.reload()));
 
   private static final List<FaultType<?>> OF_STORAGE =
@@ -147,16 +142,14 @@ final class SqlActions {
               action("create-slot", CreateSlot.class)
                   .with(SLOT, CreateSlot::name)
                   .with(LOGICAL, CreateSlot::isLogical)
-                  .make(
-                      "create a replication slot",
-                      args -> new CreateSlot(args.get(SLOT), args.get(LOGICAL)))
+                  .makeRecord("create a replication slot")
                   .phrase("create the[{logical} logical] replication slot {name}"),
               (action, server) ->
                   server.administration().createSlot(action.name(), action.isLogical())),
           immediate(
               action("drop-slot", DropSlot.class)
                   .with(SLOT, DropSlot::name)
-                  .make("drop an inactive replication slot", args -> new DropSlot(args.get(SLOT)))
+                  .makeRecord("drop an inactive replication slot")
                   .phrase("drop the replication slot {name}")
                   .referringTo(
                       DropSlot::name,
@@ -166,15 +159,15 @@ final class SqlActions {
               (action, server) -> server.administration().dropSlot(action.name())),
           always(
               action("checkpoint", Checkpoint.class)
-                  .make("take a checkpoint, which removes unneeded WAL", args -> new Checkpoint()),
+                  .makeRecord("take a checkpoint, which removes unneeded WAL"),
               (action, server) -> server.checkpointer().request()),
           immediate(
               action("switch-wal", SwitchWal.class)
-                  .make("start a new WAL file (pg_switch_wal)", args -> new SwitchWal()),
+                  .makeRecord("start a new WAL file (pg_switch_wal)"),
               (action, server) -> onRole(server, false, server.archiver()::switchSegment)),
           immediate(
               action("reset-statements", ResetStatements.class)
-                  .make("clear pg_stat_statements", args -> new ResetStatements()),
+                  .makeRecord("clear pg_stat_statements"),
               (action, server) -> {
                 server.statistics().statements().clear();
                 return "";
@@ -182,21 +175,16 @@ final class SqlActions {
           statement(
               action("vacuum", VacuumTable.class)
                   .with(FULL, VacuumTable::isFull)
-                  .make(
-                      "remove dead rows and freeze the others",
-                      args -> new VacuumTable(args.get(FULL)))
+                  .makeRecord("remove dead rows and freeze the others")
                   .phrase("vacuum the table[{full} and rewrite it]"),
               (action, server, done) -> server.administration().vacuum(action.isFull(), done)),
           statement(
-              action("analyze", Analyze.class)
-                  .make("update the planner's statistics", args -> new Analyze()),
+              action("analyze", Analyze.class).makeRecord("update the planner's statistics"),
               (action, server, done) -> server.administration().analyze(done)),
           statement(
               action("finish-prepared", FinishPrepared.class)
                   .with(GID, FinishPrepared::gid)
-                  .make(
-                      "commit or roll back a prepared transaction",
-                      args -> new FinishPrepared(args.get(GID)))
+                  .makeRecord("commit or roll back a prepared transaction")
                   .phrase("finish the prepared transaction {name}")
                   .referringTo(
                       FinishPrepared::gid,
@@ -215,15 +203,15 @@ final class SqlActions {
       List.of(
           immediate(
               onStandby("pause-replay", PauseReplay.class)
-                  .make("stop applying WAL (pg_wal_replay_pause)", args -> new PauseReplay()),
+                  .makeRecord("stop applying WAL (pg_wal_replay_pause)"),
               (action, server) -> onRole(server, true, () -> server.replay().setPaused(true))),
           immediate(
               onStandby("resume-replay", ResumeReplay.class)
-                  .make("apply WAL again (pg_wal_replay_resume)", args -> new ResumeReplay()),
+                  .makeRecord("apply WAL again (pg_wal_replay_resume)"),
               (action, server) -> onRole(server, true, () -> server.replay().setPaused(false))),
           immediate(
               onStandby("promote", Promote.class)
-                  .make("promote a standby without Patroni (pg_promote)", args -> new Promote()),
+                  .makeRecord("promote a standby without Patroni (pg_promote)"),
               (action, server) -> onRole(server, true, () -> server.promote(() -> {}))));
 
   static final List<FaultType<?>> ALL =

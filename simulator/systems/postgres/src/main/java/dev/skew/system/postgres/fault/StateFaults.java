@@ -91,9 +91,7 @@ public final class StateFaults {
           FaultType.of(PostgresSettings.ROLE, "bad-plan", BadPlan.class)
               .withoutNodes()
               .with(SCAN_TIME, BadPlan::takes)
-              .make(
-                  "make the application's statements scan the table, until ANALYZE",
-                  args -> new BadPlan(args.get(SCAN_TIME)))
+              .makeRecord("make the application's statements scan the table, until ANALYZE")
               .phrase("make the application's statements scan the table, which takes {takes} each")
               .validate(PostgresCommands::needsHosts)
               .locatedAt(fault -> PostgresSettings.ROLE)
@@ -101,9 +99,7 @@ public final class StateFaults {
           FaultType.of(PostgresSettings.ROLE, "failing-statements", FailingStatements.class)
               .withoutNodes()
               .with(SHARE, FailingStatements::share)
-              .make(
-                  "make writes violate a constraint",
-                  args -> new FailingStatements(args.get(SHARE)))
+              .makeRecord("make writes violate a constraint")
               .phrase("make {share} of the writes violate a constraint")
               .validate(PostgresCommands::needsHosts)
               .locatedAt(fault -> PostgresSettings.ROLE)
@@ -115,7 +111,7 @@ public final class StateFaults {
               .byApplication(),
           FaultType.of(PostgresSettings.ROLE, "archive-failure", ArchiveFailure.class)
               .withoutNodes()
-              .make("make archive_command fail on every server", args -> new ArchiveFailure())
+              .makeRecord("make archive_command fail on every server")
               .validate(PostgresCommands::needsHosts)
               .locatedAt(fault -> PostgresSettings.ROLE)
               .reconcile(
@@ -125,9 +121,7 @@ public final class StateFaults {
               .byApplication(),
           fault("abandoned-slot", AbandonedSlot.class)
               .with(SLOT, AbandonedSlot::name)
-              .make(
-                  "create a logical slot that has no consumer",
-                  args -> new AbandonedSlot(args.get(SLOT)))
+              .makeRecord("create a logical slot that has no consumer")
               .phrase("create the logical slot {name}, which has no consumer")
               .select(PostgresCommands::select)
               .refuse(
@@ -142,9 +136,7 @@ public final class StateFaults {
                           server -> server.administration().dropSlot(active.fault().name()))),
           fault("prepared-transaction", PreparedTransaction.class)
               .with(AGE, PreparedTransaction::age)
-              .make(
-                  "leave a transaction prepared, which keeps rows from being frozen",
-                  args -> new PreparedTransaction(args.get(AGE)))
+              .makeRecord("leave a transaction prepared, which keeps rows from being frozen")
               .phrase("leave a transaction prepared[ that is {age} transactions old]")
               .select(PostgresCommands::select)
               .refuse(active -> PostgresCommands.refuse(active, StateFaults::refusePrepare))
