@@ -75,8 +75,6 @@ final class BackendFaults {
           "",
           "only the writer, " + WRITER + ", or the watchers, " + WATCHER);
 
-  private static final Flag<Long> RATE = Flag.size("rate", 8L << 20, "bytes written per second");
-  private static final Flag<Integer> COUNT = Flag.count("count", null, "number of watchers");
   private static final Flag<Integer> READ_RATE =
       Flag.count("read-rate", 0, "events that each watcher reads per second; 0 for no limit");
   private static final Flag<Long> REVISION =
@@ -93,7 +91,9 @@ final class BackendFaults {
       EtcdCommands.declare(
           FaultType.of(GROUP, "runaway-writer", RunawayWriter.class)
               .withoutNodes()
-              .with(RATE, RunawayWriter::bytesPerSecond)
+              .with(
+                  Flag.size("rate", 8L << 20, "bytes written per second"),
+                  RunawayWriter::bytesPerSecond)
               .makeRecord("overwrite one key with large values until the database is full")
               .phrase("fill the database by overwriting one key, at {rate} per second")
               .apply(BackendFaults::startWriter)
@@ -101,7 +101,7 @@ final class BackendFaults {
               .byApplication(),
           FaultType.of(GROUP, "watchers", Watchers.class)
               .onAllNodes()
-              .with(COUNT, Watchers::count)
+              .with(Flag.count("count", null, "number of watchers"), Watchers::count)
               .with(READ_RATE, Watchers::eventsPerSecond)
               .makeRecord("add clients that watch all keys")
               .phrase(

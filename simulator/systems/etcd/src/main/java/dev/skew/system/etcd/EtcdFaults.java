@@ -43,8 +43,6 @@ final class EtcdFaults {
           "members to step down; all selects every member that reports itself as leader");
   private static final Flag<NodeSelector> MEMBER =
       member("node", "member: a name such as etcd-3, or follower for any follower");
-  private static final Flag<Duration> DOWN =
-      Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart");
 
   private static final Flag<NodeSelector> PARTITION =
       Flag.nodes("nodes", null, "members of the partition to keep");
@@ -70,7 +68,9 @@ final class EtcdFaults {
               .on(LEADERS)
               .onAllNodes()
               .atOnce()
-              .with(DOWN, StepDown::down)
+              .with(
+                  Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart"),
+                  StepDown::down)
               .makeRecord("restart leaders gracefully, transferring leadership (kill -TERM)")
               .phrase("restart the leader gracefully[, with {down} of downtime]")
               .select(EtcdFaults::selectLeaders)

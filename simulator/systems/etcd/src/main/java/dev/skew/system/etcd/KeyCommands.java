@@ -38,14 +38,9 @@ final class KeyCommands {
   private static final Reason OK = Reason.verbatim("OK");
 
   private static final Flag<String> KEY = text("key", "key").withDefault(null);
-  private static final Flag<String> VALUE = text("value", "value");
-  private static final Flag<String> END = text("end", "first key after the range");
-  private static final Flag<String> PREFIX = text("prefix", "prefix of the keys");
   private static final Flag<Long> LEASE =
       new Flag<>(
           "lease", "ID", KeyCommands::lease, Long::toHexString, null, "lease ID in hexadecimal");
-  private static final Flag<Long> KEY_LEASE = LEASE.withDefault(0L);
-  private static final Flag<Duration> TTL = Flag.duration("ttl", null, "lifetime of the lease");
   private static final Flag<Duration> DEADLINE =
       Flag.duration(
           "timeout",
@@ -60,8 +55,8 @@ final class KeyCommands {
               request("put", Put.class)
                   .withoutNodes()
                   .with(KEY, Put::key)
-                  .with(VALUE, Put::value)
-                  .with(KEY_LEASE, Put::lease)
+                  .with(text("value", "value"), Put::value)
+                  .with(LEASE.withDefault(0L), Put::lease)
                   .with(DEADLINE, Put::timeout)
                   .makeRecord("write a key that no workload uses (etcdctl put)")
                   .phrase(
@@ -71,7 +66,7 @@ final class KeyCommands {
               request("del", Delete.class)
                   .withoutNodes()
                   .with(KEY, Delete::key)
-                  .with(END, Delete::end)
+                  .with(text("end", "first key after the range"), Delete::end)
                   .with(DEADLINE, Delete::timeout)
                   .makeRecord("delete keys that no workload uses (etcdctl del)")
                   .phrase(
@@ -81,7 +76,7 @@ final class KeyCommands {
               request("lease-grant", GrantLease.class)
                   .withoutNodes()
                   .with(LEASE, GrantLease::lease)
-                  .with(TTL, GrantLease::ttl)
+                  .with(Flag.duration("ttl", null, "lifetime of the lease"), GrantLease::ttl)
                   .makeRecord("create a lease (etcdctl lease grant)")
                   .phrase("create the lease {lease} for {ttl}[, through {via}]"),
               KeyCommands::grant),
@@ -95,7 +90,7 @@ final class KeyCommands {
           answered(
               request("mirror", Mirror.class)
                   .on(SOURCE)
-                  .with(PREFIX, Mirror::prefix)
+                  .with(text("prefix", "prefix of the keys"), Mirror::prefix)
                   .makeRecord(
                       "copy keys to another cluster, overwriting its values (etcdctl make-mirror)")
                   .phrase("copy the keys[ under {prefix}][ from {via}] to another cluster"),

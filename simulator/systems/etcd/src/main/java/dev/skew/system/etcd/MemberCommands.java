@@ -36,23 +36,16 @@ final class MemberCommands {
 
   private static final Flag<NodeSelector> MEMBER =
       Flag.node("node", "NODE", "member", "member, such as etcd-3");
-  private static final Flag<Boolean> LEARNER = Flag.toggle("learner", "add it without a vote");
-  private static final Flag<Boolean> MANUAL =
-      Flag.toggle("manual", "do not configure or start it, as etcdctl does not");
-  private static final Flag<EtcdRpc> METHOD =
-      Flag.choice("method", EtcdRpc.values(), null, "gRPC method");
-  private static final Flag<GrpcCode> CODE =
-      Flag.choice("code", GrpcCode.values(), null, "status that the client got");
-  private static final Flag<Duration> TOOK =
-      Flag.duration("took", Duration.ZERO, "duration of the call");
 
   static final List<FaultType<?>> ALL =
       EtcdCommands.declare(
           answered(
               request("member-add", AddMember.class)
                   .on(MEMBER)
-                  .with(LEARNER, AddMember::isLearner)
-                  .with(MANUAL, AddMember::isManual)
+                  .with(Flag.toggle("learner", "add it without a vote"), AddMember::isLearner)
+                  .with(
+                      Flag.toggle("manual", "do not configure or start it, as etcdctl does not"),
+                      AddMember::isManual)
                   .makeRecord(
                       "add a member, which joins once it starts without data (etcdctl member add)")
                   .phrase(
@@ -78,9 +71,12 @@ final class MemberCommands {
               MemberCommands::moveLeader),
           action("failed-call", FailedCall.class)
               .on(MEMBER)
-              .with(METHOD, FailedCall::method)
-              .with(CODE, FailedCall::code)
-              .with(TOOK, FailedCall::took)
+              .with(
+                  Flag.choice("method", EtcdRpc.values(), null, "gRPC method"), FailedCall::method)
+              .with(
+                  Flag.choice("code", GrpcCode.values(), null, "status that the client got"),
+                  FailedCall::code)
+              .with(Flag.duration("took", Duration.ZERO, "duration of the call"), FailedCall::took)
               .makeRecord("count a failed call of etcdctl in a member's gRPC metrics")
               .phrase("count a {method} call that failed with {code}[ after {took}]")
               .apply(MemberCommands::countFailure));

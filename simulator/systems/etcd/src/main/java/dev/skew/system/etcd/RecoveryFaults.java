@@ -64,8 +64,6 @@ final class RecoveryFaults {
   private static final Flag<DataOwner> OWNER =
       Flag.choice(
           "owner", DataOwner.values(), DataOwner.ETCD, "new owner; none if the directory is gone");
-  private static final Flag<Duration> DELAY =
-      Flag.duration("in", Duration.ZERO, "time until the certificate expires");
   private static final Flag<Duration> VALIDITY =
       Flag.duration("validity", Duration.ofDays(365), "lifetime of the new certificate");
 
@@ -136,7 +134,9 @@ final class RecoveryFaults {
               .apply(RecoveryFaults::force)
               .answered(),
           FaultType.of(GROUP, "expire-certificate", ExpireCertificate.class)
-              .with(DELAY, ExpireCertificate::delay)
+              .with(
+                  Flag.duration("in", Duration.ZERO, "time until the certificate expires"),
+                  ExpireCertificate::delay)
               .makeRecord(
                   "let certificates expire, and close the members' connections at that time")
               .phrase("let the certificate expire[ in {in}]")

@@ -92,8 +92,6 @@ final class ComponentFaults {
     }
   }
 
-  private static final Flag<Double> SHARE =
-      Flag.probability("share", 0.1, "fraction of calls that do not return their connection");
   private static final Flag<Integer> PARTITION =
       new Flag<>(
           "partition",
@@ -102,8 +100,6 @@ final class ComponentFaults {
           index -> index < 0 ? "" : index.toString(),
           -1,
           "number of the partition (default: all)");
-  private static final Flag<String> STORE =
-      Flag.name("dependency", "role of a data store that it calls").withDefault(null);
   private static final Flag<String> NAME =
       Flag.name("name", "service, host of an ingress, or role of a data store").withDefault(null);
   private static final Flag<NameResolution.Failure> FAILURE =
@@ -114,8 +110,6 @@ final class ComponentFaults {
           "failure mode: the name does not exist, or the name server does not respond");
   private static final Flag<Duration> EXPIRES_IN =
       Flag.duration("expires-in", null, "remaining validity; 30d or more is a renewal");
-  private static final Flag<Double> LIMIT =
-      ServiceFaults.frequency("to", null, "request rate that it accepts");
 
   static final List<FaultType<?>> ALL =
       List.of(
@@ -131,7 +125,9 @@ final class ComponentFaults {
   private static FaultType<PoolLeak> poolLeak() {
     return verb("pool-leak", PoolLeak.class)
         .with(DEPENDENCY, PoolLeak::dependency)
-        .with(SHARE, PoolLeak::share)
+        .with(
+            Flag.probability("share", 0.1, "fraction of calls that do not return their connection"),
+            PoolLeak::share)
         .makeRecord("leak connections from the pools of a service")
         .phrase("make {service} leak {share} of its connections[ to {dependency}]")
         .validate(
@@ -200,7 +196,9 @@ final class ComponentFaults {
   private static FaultType<StaleAddress> staleAddress() {
     return verb("stale-address", StaleAddress.class)
         .atOnce()
-        .with(STORE, StaleAddress::store)
+        .with(
+            Flag.name("dependency", "role of a data store that it calls").withDefault(null),
+            StaleAddress::store)
         .makeRecord("make running instances keep writing to the current primary after a failover")
         .phrase("make {service} keep its address[ of {dependency}] after a failover")
         .validate(
@@ -251,7 +249,9 @@ final class ComponentFaults {
             Kind.External.class::isInstance,
             "an external service",
             verb("rate-limit", RateLimit.class)
-                .with(LIMIT, RateLimit::perSecond)
+                .with(
+                    ServiceFaults.frequency("to", null, "request rate that it accepts"),
+                    RateLimit::perSecond)
                 .makeRecord("change the rate limit of an external service")
                 .phrase("set the rate limit of {service} to {to}"))
         .apply(

@@ -29,10 +29,6 @@ record ManualRequest(String to, String from, String endpoint, Duration timeout) 
           ServiceFlags::quoted,
           "",
           "node that sends it (default: that of the instance)");
-  private static final Flag<String> ENDPOINT =
-      ServiceFlags.endpoint(null, "method and path, such as 'GET /products'");
-  private static final Flag<Duration> TIMEOUT =
-      Flag.duration("timeout", Duration.ofMinutes(1), "how long to wait for the response");
 
   static final FaultType<ManualRequest> TYPE =
       FaultType.of("service", "request", ManualRequest.class)
@@ -40,8 +36,12 @@ record ManualRequest(String to, String from, String endpoint, Duration timeout) 
           .atOnce()
           .with(TO, ManualRequest::to)
           .with(FROM, ManualRequest::from)
-          .with(ENDPOINT, ManualRequest::endpoint)
-          .with(TIMEOUT, ManualRequest::timeout)
+          .with(
+              ServiceFlags.endpoint(null, "method and path, such as 'GET /products'"),
+              ManualRequest::endpoint)
+          .with(
+              Flag.duration("timeout", Duration.ofMinutes(1), "how long to wait for the response"),
+              ManualRequest::timeout)
           .makeRecord("send one HTTP request, as curl does; it is no action in a drill")
           .phrase(
               "send a request to {instance}[ for {endpoint}][ from {source}]"

@@ -15,14 +15,13 @@ import java.util.Set;
 /** {@code chaos service fill}. The data returns after a restart, until the command ends. */
 record MemoryFill(String service, double share) implements Fault {
 
-  private static final Flag<Double> TO =
-      Flag.probability("to", 1.0, "fraction of the limit that is in use");
-
   static final FaultType<MemoryFill> TYPE =
       FaultType.of("service", "fill", MemoryFill.class)
           .withoutNodes()
           .with(ServiceFaults.SERVICE, MemoryFill::service)
-          .with(TO, MemoryFill::share)
+          .with(
+              Flag.probability("to", 1.0, "fraction of the limit that is in use"),
+              MemoryFill::share)
           .makeRecord("fill the heap of a service, or the memory of a cache or a queue")
           .phrase("fill the memory of {service} to {to}")
           .validate((fill, scope) -> ServiceScope.validate(scope, fill::check))

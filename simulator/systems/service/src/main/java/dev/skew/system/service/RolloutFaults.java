@@ -104,7 +104,6 @@ final class RolloutFaults {
       ServiceFlags.optionalCount("canary", "number of instances that get it (default: all)");
   private static final Flag<Integer> LAST =
       ServiceFlags.optionalCount("last", "number of changes, from the latest back (default: all)");
-  private static final Flag<Boolean> RELEASES = Flag.toggle("releases", "withdraw only releases");
   private static final Flag<String> VARIABLE =
       new Flag<>(
           "variable",
@@ -159,7 +158,7 @@ final class RolloutFaults {
               .atOnce()
               .with(SERVICE, Rollback::service)
               .with(LAST, Rollback::last)
-              .with(RELEASES, Rollback::releases)
+              .with(Flag.toggle("releases", "withdraw only releases"), Rollback::releases)
               .with(VARIABLE, Rollback::variable)
               .makeRecord("withdraw the releases and variables that were rolled out to a service")
               .phrase(

@@ -53,17 +53,12 @@ final class ServiceFaults {
           "",
           "call edge, such as svc-order:database (default: all)");
 
-  private static final Flag<Double> FACTOR =
-      Flag.number("factor", null, "processing time multiplier");
-  private static final Flag<Double> FAILURE_RATIO =
-      Flag.probability("share", 1.0, "fraction of requests that fail");
   private static final Flag<FailureKind> FAILURE_KIND =
       Flag.choice(
           "as",
           FailureKind.values(),
           FailureKind.ERROR,
           "failure mode: an error or an unusable response");
-  private static final Flag<Double> EXTRA_RATE = frequency("rate", null, "additional request rate");
 
   private static final Flag<BreakerState> BREAKER_STATE =
       Flag.choice(
@@ -90,8 +85,6 @@ final class ServiceFaults {
       Flag.choice("by", ShedPolicy.values(), ShedPolicy.NON_CRITICAL, "load shedding policy");
   private static final Flag<Integer> LIMIT =
       Flag.count("limit", 10, "maximum queue length, with --by queue-length");
-  private static final Flag<Double> ADMITTED =
-      Flag.probability("share", null, "fraction of users to admit");
   private static final Flag<CacheMode> CACHE_MODE =
       Flag.choice(
           "mode",
@@ -107,7 +100,7 @@ final class ServiceFaults {
           graphChange(
                   verb("slow", Slow.class)
                       .with(SERVICE, Slow::service)
-                      .with(FACTOR, Slow::factor)
+                      .with(Flag.number("factor", null, "processing time multiplier"), Slow::factor)
                       .with(ServiceFlags.WAITING, Slow::isWaiting)
                       .makeRecord("slow down a service")
                       .phrase("make {service} {factor} times slower"))
@@ -122,7 +115,9 @@ final class ServiceFaults {
           graphChange(
                   verb("fail", Fail.class)
                       .with(SERVICE, Fail::service)
-                      .with(FAILURE_RATIO, Fail::share)
+                      .with(
+                          Flag.probability("share", 1.0, "fraction of requests that fail"),
+                          Fail::share)
                       .with(FAILURE_KIND, Fail::as)
                       .with(ServiceFlags.STATUS, Fail::status)
                       .makeRecord("fail requests to a service")
@@ -139,7 +134,7 @@ final class ServiceFaults {
           graphChange(
               verb("overload", Overload.class)
                   .with(SERVICE, Overload::service)
-                  .with(EXTRA_RATE, Overload::perSecond)
+                  .with(frequency("rate", null, "additional request rate"), Overload::perSecond)
                   .makeRecord("add external load to a service")
                   .phrase("send {service} an extra load of {rate}")),
           graphChange(
@@ -215,7 +210,7 @@ final class ServiceFaults {
                   .phraseIf("--by none", "turn off load shedding[ in {service}]")),
           graphChange(
               verb("admit", Admit.class)
-                  .with(ADMITTED, Admit::share)
+                  .with(Flag.probability("share", null, "fraction of users to admit"), Admit::share)
                   .makeRecord("admit only a fixed subset of users")
                   .phrase("admit {share} of the users")),
           graphChange(

@@ -68,18 +68,15 @@ final class SettingFaults {
           ANY_EDGE.write(),
           null,
           "call edge, such as web:orders");
-  private static final Flag<Integer> SIZE = Flag.count("size", null, "connections per instance");
   private static final Flag<Duration> WAIT =
       ServiceFlags.optionalDuration("wait", "longest wait for a connection (default: unchanged)");
-  private static final Flag<ServiceSetting> SETTING =
-      Flag.choice("setting", ServiceSetting.values(), null, "setting to restore");
 
   static final List<FaultType<?>> ALL =
       List.of(
           FaultType.of("service", "pool", PoolSize.class)
               .withoutNodes()
               .with(EDGE, PoolSize::edge)
-              .with(SIZE, PoolSize::size)
+              .with(Flag.count("size", null, "connections per instance"), PoolSize::size)
               .with(WAIT, PoolSize::maxWait)
               .makeRecord("set the size of a connection pool")
               .phrase(
@@ -92,7 +89,9 @@ final class SettingFaults {
           FaultType.of("service", "reset", Reset.class)
               .withoutNodes()
               .atOnce()
-              .with(SETTING, Reset::setting)
+              .with(
+                  Flag.choice("setting", ServiceSetting.values(), null, "setting to restore"),
+                  Reset::setting)
               .with(ANY_SERVICE, Reset::service)
               .with(ANY_EDGE, Reset::edge)
               .makeRecord("restore the configured value of a setting")

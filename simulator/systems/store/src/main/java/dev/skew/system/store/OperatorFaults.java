@@ -22,7 +22,6 @@ import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.fault.spi.Verb;
 import dev.skew.world.quorum.StoreOrder;
 import dev.skew.world.topology.NodeId;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -32,12 +31,7 @@ final class OperatorFaults {
   /** Represents no limit; far above the throughput of any disk. */
   static final long UNLIMITED_THROUGHPUT = 1L << 40;
 
-  private static final Flag<Long> THROUGHPUT =
-      Flag.size("throughput", null, "bytes per second, such as 64MiB; 0B for no limit");
   private static final Flag<Boolean> OFF = Flag.toggle("off", "stop storing hints");
-  private static final Flag<Boolean> WRITE =
-      Flag.toggle("write", "set the write timeout instead of the read timeout");
-  private static final Flag<Duration> TO = Flag.duration("to", null, "time to wait for replicas");
 
   static final List<FaultType<?>> ALL =
       StorageFaults.onStores(
@@ -46,7 +40,9 @@ final class OperatorFaults {
               .validate(StorageFaults::requireEngine)
               .apply(active -> StorageFaults.removeRestrictions(active, DisableCompaction.class)),
           command("set-throughput", SetThroughput.class)
-              .with(THROUGHPUT, SetThroughput::bytesPerSecond)
+              .with(
+                  Flag.size("throughput", null, "bytes per second, such as 64MiB; 0B for no limit"),
+                  SetThroughput::bytesPerSecond)
               .makeRecord("set the throughput of compaction, in place of any throttle")
               .phrase("set the throughput of compaction to {throughput} per second")
               .validate(StorageFaults::requireEngine)
@@ -62,8 +58,10 @@ final class OperatorFaults {
               .apply(
                   active -> sendOrder(active, new StoreOrder.Handoff(active.fault().isEnabled()))),
           command("set-timeout", SetTimeout.class)
-              .with(WRITE, SetTimeout::isWrite)
-              .with(TO, SetTimeout::timeout)
+              .with(
+                  Flag.toggle("write", "set the write timeout instead of the read timeout"),
+                  SetTimeout::isWrite)
+              .with(Flag.duration("to", null, "time to wait for replicas"), SetTimeout::timeout)
               .makeRecord("set a coordinator timeout until the next restart")
               .phrase("set the read timeout of the coordinator to {to}")
               .phraseIf("--write", "set the write timeout of the coordinator to {to}")

@@ -43,8 +43,6 @@ final class StorageFaults {
   /** {@code nodetool disableautocompaction}. */
   record DisableCompaction() implements Restriction {}
 
-  private static final Flag<Long> THROUGHPUT =
-      Flag.size("throughput", null, "bytes per second, such as 1KiB");
   private static final Flag<String> KEYSPACE = Flag.name("keyspace", "only this keyspace");
   private static final Flag<Boolean> PRIMARY =
       Flag.toggle("primary-range", "only the ranges of which a node is the first replica");
@@ -52,7 +50,9 @@ final class StorageFaults {
   static final List<FaultType<?>> COMPACTION =
       onStores(
           FaultType.of("store", "throttle-compaction", ThrottleCompaction.class)
-              .with(THROUGHPUT, ThrottleCompaction::bytesPerSecond)
+              .with(
+                  Flag.size("throughput", null, "bytes per second, such as 1KiB"),
+                  ThrottleCompaction::bytesPerSecond)
               .makeRecord("limit the throughput of compaction, so that SSTables accumulate")
               .phrase("throttle compaction to {throughput} per second")
               .validate(StorageFaults::requireEngine)

@@ -30,25 +30,19 @@ final class StoreFaults {
           NodeSelector::toString,
           null,
           "store node, such as store-1");
-  private static final Flag<Boolean> LIFT = Flag.toggle("lift", "release the node from quarantine");
-  private static final Flag<Boolean> FORCE =
-      Flag.toggle("force", "proceed even if some keys lose their replica quorum");
   private static final Pattern KEY_PATTERN = Pattern.compile("[a-zA-Z0-9._:-]{1,128}");
-  private static final Flag<String> KEYSPACE =
-      Flag.name("keyspace", "merge only keys in this keyspace");
   private static final Flag<String> KEY_FLAG =
       new Flag<>("key", "KEY", StoreFaults::key, text -> text, "", "merge only this key");
-  private static final Flag<String> KEEP = keep();
-  private static final Flag<Double> FACTOR =
-      Flag.number("factor", null, "timeout multiplier, at least 1");
 
   static final List<FaultType<?>> ALL =
       List.of(
           FaultType.of("node", "quarantine", QuarantineAct.class)
               .on(NODE)
               .atOnce()
-              .with(LIFT, QuarantineAct::isLift)
-              .with(FORCE, QuarantineAct::isForced)
+              .with(Flag.toggle("lift", "release the node from quarantine"), QuarantineAct::isLift)
+              .with(
+                  Flag.toggle("force", "proceed even if some keys lose their replica quorum"),
+                  QuarantineAct::isForced)
               .makeRecord("quarantine a store node by majority vote, so that peers ignore it")
               .phrase("quarantine a store node[{force} by force]")
               .phraseIf("--lift", "lift the quarantine of a store node[{force} by force]")
@@ -60,9 +54,9 @@ final class StoreFaults {
           FaultType.of("store", "merge", Merge.class)
               .withoutNodes()
               .atOnce()
-              .with(KEYSPACE, Merge::keyspace)
+              .with(Flag.name("keyspace", "merge only keys in this keyspace"), Merge::keyspace)
               .with(KEY_FLAG, Merge::key)
-              .with(KEEP, Merge::keep)
+              .with(keep(), Merge::keep)
               .makeRecord("resolve conflicts by merging siblings")
               .phrase("merge the siblings[ of the key {key}][ in {keyspace}][, keeping {keep}]")
               .validate(
@@ -75,7 +69,9 @@ final class StoreFaults {
               .apply(SiblingMerge::apply),
           FaultType.of("store", "timeout", StoreTimeout.class)
               .withoutNodes()
-              .with(FACTOR, StoreTimeout::factor)
+              .with(
+                  Flag.number("factor", null, "timeout multiplier, at least 1"),
+                  StoreTimeout::factor)
               .makeRecord("increase the time that coordinators wait for replicas")
               .phrase("multiply the timeouts of coordinators by {factor}")
               .select((fault, selector, choices) -> choices.of(selector))

@@ -26,10 +26,6 @@ public final class ConfigFaults {
 
   private static final Flag<ServerVariable> VARIABLE =
       named("variable", List.of(ServerVariable.values()), ServerVariable::label);
-  private static final Flag<Optional<ServerVariable>> RESET_VARIABLE =
-      VARIABLE.optional("variable to remove (default: all)");
-  private static final Flag<Integer> VALUE =
-      Flag.count("value", null, "new value in MySQL's unit; 1 for ON and 0 for OFF");
   private static final Flag<Scope> SCOPE =
       Flag.choice(
           "scope",
@@ -43,7 +39,9 @@ public final class ConfigFaults {
   static final FaultType<SetGlobal> SET =
       action("set-global", SetGlobal.class)
           .with(VARIABLE, SetGlobal::variable)
-          .with(VALUE, SetGlobal::value)
+          .with(
+              Flag.count("value", null, "new value in MySQL's unit; 1 for ON and 0 for OFF"),
+              SetGlobal::value)
           .with(SCOPE, SetGlobal::scope)
           .makeRecord("change a variable (SET GLOBAL, SET PERSIST)")
           .phrase("set {variable} to {value}[, with the scope {scope}]")
@@ -59,7 +57,7 @@ public final class ConfigFaults {
   public static final List<FaultType<?>> OTHERS =
       List.of(
           action("reset-persist", ResetPersist.class)
-              .with(RESET_VARIABLE, ResetPersist::variable)
+              .with(VARIABLE.optional("variable to remove (default: all)"), ResetPersist::variable)
               .makeRecord("remove persisted variables (RESET PERSIST)")
               .phrase("remove the persisted variables[ named {variable}]")
               .select(ServerFaults::select)

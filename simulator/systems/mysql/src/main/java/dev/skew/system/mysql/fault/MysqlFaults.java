@@ -67,16 +67,12 @@ public final class MysqlFaults {
       Flag.toggle(
           "force",
           "fail over without contacting the old primary, even if other replicas are ahead");
-  private static final Flag<Boolean> FOLLOW_FORCE =
-      Flag.toggle("force", "proceed even if the server has errant transactions");
   private static final Flag<Recovery> RECOVERY =
       Flag.choice(
           "recovery",
           Recovery.values(),
           Recovery.AUTO,
           "recovery method; auto uses the binary log if it is complete, otherwise a clone");
-  private static final Flag<String> SOURCE =
-      Flag.name("source", "server to replicate from").withDefault(null);
   private static final Flag<Boolean> OFF = Flag.toggle("off", "make the servers writable again");
 
   public static final List<FaultType<?>> ALL =
@@ -142,8 +138,11 @@ public final class MysqlFaults {
               .apply(
                   active -> sendCommand(active, new ReplicaOrder.Promote(active.fault().force()))),
           action("follow", Follow.class, SERVERS)
-              .with(SOURCE, Follow::source)
-              .with(FOLLOW_FORCE, Follow::force)
+              .with(
+                  Flag.name("source", "server to replicate from").withDefault(null), Follow::source)
+              .with(
+                  Flag.toggle("force", "proceed even if the server has errant transactions"),
+                  Follow::force)
               .makeRecord("change the replication source of servers")
               .phrase("replicate from {source}[{force}, by force]")
               .select(MysqlFaults::select)

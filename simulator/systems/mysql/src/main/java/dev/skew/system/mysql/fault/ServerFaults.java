@@ -69,11 +69,6 @@ public final class ServerFaults {
   private static final Flag<Double> RATE =
       new Flag<>(
           "rate", "N/s", Quantities::frequency, Quantities::frequency, 2.0, "new connections");
-  private static final Flag<Double> ROWS =
-      Flag.probability("rows", 1.0, "share of the rows that it locks");
-  private static final Flag<Integer> ID = Flag.count("id", 0, "thread id from SHOW PROCESSLIST");
-  private static final Flag<String> KILLED_USER =
-      Flag.name("user", "kill all threads of a user: " + String.join(", ", USERS));
   private static final Flag<Boolean> QUERY =
       Flag.toggle("query", "interrupt the statement and keep the connection (KILL QUERY)");
   private static final Flag<String> USER =
@@ -81,8 +76,6 @@ public final class ServerFaults {
   private static final Flag<Boolean> OFF = Flag.toggle("off", "unlock the account");
   private static final Flag<String> TO =
       Flag.name("to", "first file to keep, such as binlog.000007 (default: the current file)");
-  private static final Flag<Duration> OLDER_THAN =
-      Flag.duration("older-than", Duration.ZERO, "keep files written within this time");
 
   public static final List<FaultType<?>> ALL =
       List.of(
@@ -95,7 +88,9 @@ public final class ServerFaults {
               .reconcile(ServerFaults::updateLeak)
               .byApplication(),
           command("long-transaction", LongTransaction.class)
-              .with(ROWS, LongTransaction::rowRatio)
+              .with(
+                  Flag.probability("rows", 1.0, "share of the rows that it locks"),
+                  LongTransaction::rowRatio)
               .makeRecord("leave a transaction open that holds row locks")
               .phrase("leave a transaction open that locks {rows} of the rows")
               .select(ServerFaults::select)
@@ -108,8 +103,10 @@ public final class ServerFaults {
                   SearchEntry.onEachNode(
                       "long transaction", ServerConfig.ROLE, "--rows 10%", "--rows 100%")),
           action("kill", Kill.class)
-              .with(ID, Kill::thread)
-              .with(KILLED_USER, Kill::user)
+              .with(Flag.count("id", 0, "thread id from SHOW PROCESSLIST"), Kill::thread)
+              .with(
+                  Flag.name("user", "kill all threads of a user: " + String.join(", ", USERS)),
+                  Kill::user)
               .with(QUERY, Kill::isQueryOnly)
               .makeRecord("kill a connection, or all connections of a user (KILL)")
               .phrase("kill the connection[ {id}][ of {user}]")
@@ -143,7 +140,9 @@ public final class ServerFaults {
               .apply(send(fault -> new ServerOrder.FlushLogs())),
           action("purge-binlogs", PurgeBinlogs.class)
               .with(TO, PurgeBinlogs::before)
-              .with(OLDER_THAN, PurgeBinlogs::minAge)
+              .with(
+                  Flag.duration("older-than", Duration.ZERO, "keep files written within this time"),
+                  PurgeBinlogs::minAge)
               .makeRecord("delete old binary log files (PURGE BINARY LOGS)")
               .phrase("delete the binary logs[ before {to}][ that are older than {older-than}]")
               .select(ServerFaults::select)

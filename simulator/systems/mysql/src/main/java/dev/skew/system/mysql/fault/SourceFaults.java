@@ -34,7 +34,6 @@ import dev.skew.world.replica.ReplicaStatus;
 import dev.skew.world.replica.ServerOrder;
 import dev.skew.world.replica.ServerView;
 import dev.skew.world.topology.NodeId;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -63,10 +62,6 @@ public final class SourceFaults {
       "ERROR 3634 (HY000): Too many concurrent clone operations. Maximum allowed - 1.";
 
   private static final Flag<String> SOURCE = Flag.name("source", "server to replicate from");
-  private static final Flag<String> DONOR = Flag.name("donor", "server to copy").withDefault(null);
-  private static final Flag<Duration> DELAY =
-      Flag.duration("to", null, "minimum age of a transaction before it is applied");
-  private static final Flag<Boolean> RESET_ALL = Flag.toggle("all", "also remove the source");
   private static final Flag<String> DONORS =
       new Flag<>(
           "donors",
@@ -93,14 +88,16 @@ public final class SourceFaults {
               .refuse(active -> MysqlFaults.refuse(active, node -> refuseChange(active, node)))
               .apply(SourceFaults::changeSource),
           action("change-delay", ChangeDelay.class)
-              .with(DELAY, ChangeDelay::delay)
+              .with(
+                  Flag.duration("to", null, "minimum age of a transaction before it is applied"),
+                  ChangeDelay::delay)
               .makeRecord("set SOURCE_DELAY, in place of any replication throttle")
               .phrase("set the replication delay to {to}")
               .select(ServerFaults::select)
               .refuse(active -> refuseIf(active, ReplicaStatus::sqlRunning, SQL_RUNNING))
               .apply(SourceFaults::changeDelay),
           action("reset-replica", ResetReplica.class)
-              .with(RESET_ALL, ResetReplica::isAll)
+              .with(Flag.toggle("all", "also remove the source"), ResetReplica::isAll)
               .makeRecord("delete the relay log of a stopped replica (RESET REPLICA)")
               .phrase("delete the relay log[{all} and the replication settings]")
               .select(ServerFaults::select)
@@ -122,7 +119,7 @@ public final class SourceFaults {
               .refuse(ServerFaults::refuseIfDown)
               .apply(send(allow -> new ServerOrder.AllowDonors(addresses(allow)))),
           action("clone", CloneInstance.class)
-              .with(DONOR, CloneInstance::donor)
+              .with(Flag.name("donor", "server to copy").withDefault(null), CloneInstance::donor)
               .makeRecord(
                   "replace the data with a copy of another server, and restart (CLONE INSTANCE)")
               .phrase("replace the data with a clone of {donor}")

@@ -73,29 +73,24 @@ public final class JobFaults {
     }
   }
 
-  private static final Flag<Double> RATE = frequency("rate", 2, "new connections");
-  private static final Flag<Double> DEADLOCK_RATE = frequency("rate", 1.0 / 6, "deadlocks");
-  private static final Flag<Double> TRANSACTIONS =
-      frequency("transactions", 1_000, "transactions, each of which updates a row");
-  private static final Flag<Double> ROWS =
-      Flag.probability("rows", 0.0, "share of the rows that it has updated");
   private static final Flag<Duration> LOCK_TIME =
       Flag.duration("takes", Duration.ofMinutes(1), "time for which it holds the lock");
-  private static final Flag<Integer> COUNT = Flag.count("count", 1, "concurrent queries");
   private static final Flag<Long> WAL = Flag.size("wal", 10L << 20, "WAL per second");
 
   static final List<FaultType<?>> ALL =
       List.of(
           job(
               fault("connection-leak", ConnectionLeak.class)
-                  .with(RATE, ConnectionLeak::perSecond)
+                  .with(frequency("rate", 2, "new connections"), ConnectionLeak::perSecond)
                   .makeRecord("start a client that opens connections and never closes them")
                   .phrase("leak connections to PostgreSQL at {rate}"),
               /* needsPrimary= */ false,
               (fault, client) -> new ConnectionLeakJob(client, fault.perSecond())),
           job(
                   fault("idle-transaction", IdleTransaction.class)
-                      .with(ROWS, IdleTransaction::rowShare)
+                      .with(
+                          Flag.probability("rows", 0.0, "share of the rows that it has updated"),
+                          IdleTransaction::rowShare)
                       .makeRecord("leave a transaction open, which holds back vacuum")
                       .phrase("leave a transaction open[ that has updated {rows} of the rows]"),
                   /* needsPrimary= */ false,
@@ -115,14 +110,14 @@ public final class JobFaults {
               (fault, client) -> MigrationJob.behindReader(client)),
           job(
               fault("slow-query", SlowQuery.class)
-                  .with(COUNT, SlowQuery::count)
+                  .with(Flag.count("count", 1, "concurrent queries"), SlowQuery::count)
                   .makeRecord("run reports that do not end")
                   .phrase("run reports that do not end, {count} at a time"),
               /* needsPrimary= */ false,
               (fault, client) -> new SlowQueryJob(client, fault.count())),
           job(
               fault("deadlocks", Deadlocks.class)
-                  .with(DEADLOCK_RATE, Deadlocks::perSecond)
+                  .with(frequency("rate", 1.0 / 6, "deadlocks"), Deadlocks::perSecond)
                   .makeRecord("start a batch job whose sessions deadlock")
                   .phrase("start a batch job whose sessions deadlock at {rate}"),
               /* needsPrimary= */ true,
@@ -130,7 +125,9 @@ public final class JobFaults {
           job(
               fault("bulk-load", BulkLoad.class)
                   .with(WAL, BulkLoad::walBytes)
-                  .with(TRANSACTIONS, BulkLoad::perSecond)
+                  .with(
+                      frequency("transactions", 1_000, "transactions, each of which updates a row"),
+                      BulkLoad::perSecond)
                   .makeRecord("start a batch job that updates rows")
                   .phrase(
                       "start a batch job that writes {wal} of WAL per second"

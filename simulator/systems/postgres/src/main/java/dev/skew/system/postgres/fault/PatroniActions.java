@@ -48,7 +48,6 @@ final class PatroniActions {
   private static final Flag<Boolean> IMMEDIATE =
       Flag.toggle("immediate", "skip the clean shutdown, so that the next start needs recovery");
   private static final Flag<String> CANDIDATE = Flag.name("candidate", "member to promote");
-  private static final Flag<String> REQUIRED_CANDIDATE = CANDIDATE.withDefault(null);
   private static final Flag<Map<String, String>> SET =
       new Flag<>(
           "set",
@@ -85,7 +84,7 @@ final class PatroniActions {
               .validate((action, scope) -> checkMember(action.candidate(), scope)),
           toAnyMember(
                   anyMember("failover", Failover.class)
-                      .with(REQUIRED_CANDIDATE, Failover::candidate)
+                      .with(CANDIDATE.withDefault(null), Failover::candidate)
                       .makeRecord("promote a member, whatever its lag if there is no leader")
                       .phrase("fail over to a standby[, namely {candidate}]"),
                   (action, api, response) ->

@@ -17,11 +17,6 @@ import java.util.function.BiConsumer;
 /** The declarations of {@code chaos pgbouncer}: the commands of its admin console. */
 final class PoolerActions {
 
-  private static final Flag<PoolerSettings.Name> NAME =
-      Flag.choice("name", PoolerSettings.Name.values(), null, "setting");
-  private static final Flag<Integer> VALUE =
-      Flag.count("value", null, "new value; seconds for a timeout");
-
   static final List<FaultType<?>> ALL =
       List.of(
           declare(
@@ -37,8 +32,12 @@ final class PoolerActions {
               (action, pooler) -> pooler.reconnect()),
           declare(
               action("set", SetPooler.class)
-                  .with(NAME, SetPooler::name)
-                  .with(VALUE, SetPooler::value)
+                  .with(
+                      Flag.choice("name", PoolerSettings.Name.values(), null, "setting"),
+                      SetPooler::name)
+                  .with(
+                      Flag.count("value", null, "new value; seconds for a timeout"),
+                      SetPooler::value)
                   .makeRecord("change a setting until the next restart")
                   .phrase("set {name} to {value} in PgBouncer"),
               (action, pooler) -> pooler.set(action.name(), action.value())));

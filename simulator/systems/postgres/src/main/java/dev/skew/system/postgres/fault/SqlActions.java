@@ -76,17 +76,9 @@ final class SqlActions {
           Optional.empty(),
           "new value; without it, the parameter is reset");
   private static final Flag<String> SLOT = PostgresCommands.text("name", null, "name of the slot");
-  private static final Flag<Boolean> LOGICAL = Flag.toggle("logical", "create a logical slot");
-  private static final Flag<Boolean> FULL =
-      Flag.toggle("full", "rewrite the table under an exclusive lock");
-  private static final Flag<String> GID =
-      PostgresCommands.text("name", null, "identifier from pg_prepared_xacts");
   private static final Flag<Role> ROLE = Flag.choice("name", Role.values(), null, "role");
   private static final Flag<Optional<Role>> USER =
       Flag.choice("user", Role.values(), null, "all sessions of a role").optional();
-  private static final Flag<Integer> CONNECTIONS =
-      Flag.count("connections", -1, "connection limit; -1 for none");
-  private static final Flag<Boolean> NO_LOGIN = Flag.toggle("no-login", "refuse new connections");
 
   private static final List<FaultType<?>> OF_SESSIONS =
       List.of(
@@ -110,8 +102,10 @@ final class SqlActions {
           statement(
               action("limit-role", LimitRole.class)
                   .with(ROLE, LimitRole::role)
-                  .with(CONNECTIONS, LimitRole::connections)
-                  .with(NO_LOGIN, LimitRole::isLocked)
+                  .with(
+                      Flag.count("connections", -1, "connection limit; -1 for none"),
+                      LimitRole::connections)
+                  .with(Flag.toggle("no-login", "refuse new connections"), LimitRole::isLocked)
                   .makeRecord("set the login attributes of a role (ALTER ROLE)")
                   .phrase(
                       "change the login of the role {name}"
@@ -141,7 +135,7 @@ final class SqlActions {
           immediate(
               action("create-slot", CreateSlot.class)
                   .with(SLOT, CreateSlot::name)
-                  .with(LOGICAL, CreateSlot::isLogical)
+                  .with(Flag.toggle("logical", "create a logical slot"), CreateSlot::isLogical)
                   .makeRecord("create a replication slot")
                   .phrase("create the[{logical} logical] replication slot {name}"),
               (action, server) ->
@@ -174,7 +168,9 @@ final class SqlActions {
               }),
           statement(
               action("vacuum", VacuumTable.class)
-                  .with(FULL, VacuumTable::isFull)
+                  .with(
+                      Flag.toggle("full", "rewrite the table under an exclusive lock"),
+                      VacuumTable::isFull)
                   .makeRecord("remove dead rows and freeze the others")
                   .phrase("vacuum the table[{full} and rewrite it]"),
               (action, server, done) -> server.administration().vacuum(action.isFull(), done)),
@@ -183,7 +179,9 @@ final class SqlActions {
               (action, server, done) -> server.administration().analyze(done)),
           statement(
               action("finish-prepared", FinishPrepared.class)
-                  .with(GID, FinishPrepared::gid)
+                  .with(
+                      PostgresCommands.text("name", null, "identifier from pg_prepared_xacts"),
+                      FinishPrepared::gid)
                   .makeRecord("commit or roll back a prepared transaction")
                   .phrase("finish the prepared transaction {name}")
                   .referringTo(

@@ -72,11 +72,6 @@ public final class StateFaults {
     }
   }
 
-  private static final Flag<Double> SHARE =
-      Flag.probability("share", 0.2, "share of the writes that fail");
-  private static final Flag<Duration> SCAN_TIME =
-      Flag.duration("takes", Duration.ofMillis(200), "time of each statement");
-  private static final Flag<String> SLOT = PostgresCommands.text("name", "cdc", "name of the slot");
   private static final Flag<Long> AGE =
       new Flag<>(
           "age",
@@ -90,7 +85,9 @@ public final class StateFaults {
       List.of(
           FaultType.of(PostgresSettings.ROLE, "bad-plan", BadPlan.class)
               .withoutNodes()
-              .with(SCAN_TIME, BadPlan::takes)
+              .with(
+                  Flag.duration("takes", Duration.ofMillis(200), "time of each statement"),
+                  BadPlan::takes)
               .makeRecord("make the application's statements scan the table, until ANALYZE")
               .phrase("make the application's statements scan the table, which takes {takes} each")
               .validate(PostgresCommands::needsHosts)
@@ -98,7 +95,9 @@ public final class StateFaults {
               .reconcile(StateFaults::updatePlan),
           FaultType.of(PostgresSettings.ROLE, "failing-statements", FailingStatements.class)
               .withoutNodes()
-              .with(SHARE, FailingStatements::share)
+              .with(
+                  Flag.probability("share", 0.2, "share of the writes that fail"),
+                  FailingStatements::share)
               .makeRecord("make writes violate a constraint")
               .phrase("make {share} of the writes violate a constraint")
               .validate(PostgresCommands::needsHosts)
@@ -120,7 +119,7 @@ public final class StateFaults {
                           .setArchiveDown(!active.active(ArchiveFailure.class).isEmpty()))
               .byApplication(),
           fault("abandoned-slot", AbandonedSlot.class)
-              .with(SLOT, AbandonedSlot::name)
+              .with(PostgresCommands.text("name", "cdc", "name of the slot"), AbandonedSlot::name)
               .makeRecord("create a logical slot that has no consumer")
               .phrase("create the logical slot {name}, which has no consumer")
               .select(PostgresCommands::select)
