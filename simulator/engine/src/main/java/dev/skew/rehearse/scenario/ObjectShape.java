@@ -321,6 +321,12 @@ public final class ObjectShape<T> implements Shape<T> {
       return this;
     }
 
+    /** Adds a component that a file cannot set, and which keeps the template's value. */
+    public Builder<T> fixed(Function<T, ?> get) {
+      arguments.add(values -> get.apply(template));
+      return this;
+    }
+
     /** Requires exactly one of these fields. */
     Builder<T> oneOf(Field<?, ?>... options) {
       alternatives.add(new Choice(Stream.of(options).<String>map(Field::key).toList(), true));

@@ -163,36 +163,10 @@ final class CallTable {
           Scalars.name("a service name"),
           Call::to,
           "Called service, or the role of a data store.");
-  private static final Field<Call, Double> FRACTION =
-      Field.of(
-          "share",
-          Scalars.SHARE,
-          Call::share,
-          "Percentage of the caller's requests that make this call.");
-  private static final Field<Call, Boolean> OPTIONAL =
-      Field.of(
-          "optional",
-          Scalars.BOOLEAN,
-          Call::optional,
-          "Let the request succeed even if this call fails.");
   private static final Field<Call, Duration> TIMEOUT =
       Field.of("timeout", TimeLimit.SHAPE, Call::timeout, "Timeout per attempt.");
-  private static final Field<Call, Integer> CONCURRENCY =
-      Field.of(
-          "concurrency",
-          Scalars.count(0, 100_000),
-          Call::concurrency,
-          "Maximum in-flight calls per instance (bulkhead); 0 for no limit.");
   private static final Field<Call, Retry> RETRY_OF =
       Field.of("retry", RETRY, Call::retry, "Retry policy.");
-  private static final Field<Call, Budget> BUDGET_OF =
-      Field.of("budget", BUDGET, Call::budget, "Retry budget.");
-  private static final Field<Call, Breaker> BREAKER_OF =
-      Field.of("breaker", BREAKER, Call::breaker, "Circuit breaker.");
-  private static final Field<Call, Cache> CACHE_OF =
-      Field.of("cache", CACHE, Call::cache, "Caller-side read cache.");
-  private static final Field<Call, OutlierDetection> OUTLIERS_OF =
-      Field.of("outlierDetection", OUTLIERS, Call::outlierDetection, "Outlier detection.");
 
   private static final Field<Edge, Optional<PoolTable.PoolParts>> POOL =
       Field.of(
@@ -216,17 +190,30 @@ final class CallTable {
   /** The settings of a call, without its ends. */
   private static final ObjectShape<Call> SETTINGS =
       ObjectShape.of("call-settings", Call.DEFAULT, "")
-          .with(
-              FRACTION,
-              OPTIONAL,
-              TIMEOUT,
-              CONCURRENCY,
-              RETRY_OF,
-              BUDGET_OF,
-              BREAKER_OF,
-              CACHE_OF,
-              OUTLIERS_OF)
-          .make(CallTable::call);
+          .fixed(Call::from)
+          .fixed(Call::to)
+          .field(
+              "share",
+              Scalars.SHARE,
+              Call::share,
+              "Percentage of the caller's requests that make this call.")
+          .field(
+              "optional",
+              Scalars.BOOLEAN,
+              Call::optional,
+              "Let the request succeed even if this call fails.")
+          .with(TIMEOUT)
+          .field(
+              "concurrency",
+              Scalars.count(0, 100_000),
+              Call::concurrency,
+              "Maximum in-flight calls per instance (bulkhead); 0 for no limit.")
+          .with(RETRY_OF)
+          .field("budget", BUDGET, Call::budget, "Retry budget.")
+          .field("breaker", BREAKER, Call::breaker, "Circuit breaker.")
+          .field("cache", CACHE, Call::cache, "Caller-side read cache.")
+          .field("outlierDetection", OUTLIERS, Call::outlierDetection, "Outlier detection.")
+          .makeRecord();
 
   private static final ObjectShape<ClientParts> CLIENT =
       ObjectShape.of("client", ClientParts.NONE, "")
@@ -250,7 +237,7 @@ final class CallTable {
           .make(
               values ->
                   new Edge(
-                      call(values),
+                      SETTINGS.from(values),
                       Optional.empty(),
                       /* parallel= */ false,
                       "",
@@ -273,28 +260,13 @@ final class CallTable {
 
   private static Edge edge(Values values) {
     return new Edge(
-        call(values).between(values.get(FROM), values.get(TO)),
+        SETTINGS.from(values).between(values.get(FROM), values.get(TO)),
         values.get(POOL),
         values.get(PARALLEL),
         values.get(CACHED_IN),
         values.isGiven(TIMEOUT),
         values.isGiven(RETRY_OF),
         CLIENT.from(values));
-  }
-
-  private static Call call(Values values) {
-    return new Call(
-        "",
-        "",
-        values.get(FRACTION),
-        values.get(OPTIONAL),
-        values.get(TIMEOUT),
-        values.get(CONCURRENCY),
-        values.get(RETRY_OF),
-        values.get(BUDGET_OF),
-        values.get(BREAKER_OF),
-        values.get(CACHE_OF),
-        values.get(OUTLIERS_OF));
   }
 
   private static void checkCap(Values values) {
