@@ -61,11 +61,6 @@ public final class OngoingLoss implements LedgerListener {
     return lastNanos;
   }
 
-  /** When the latest period of losses began. */
-  public long firstNanos() {
-    return firstNanos;
-  }
-
   private long pauseNanos() {
     long meanGapNanos = (lastNanos - firstNanos) / Math.max(1, count - 1);
     return Math.max(

@@ -5,7 +5,6 @@ import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.IntegrationType;
 import dev.skew.observe.pager.Page;
 import dev.skew.observe.pager.Route;
@@ -42,7 +41,7 @@ public record Heartbeat(int rule, String name, String receiver, long periodMilli
     for (int i = 0; i < alerts.size(); i++) {
       Rule.Alerting alert = alerts.get(i);
       if (alert.isHeartbeat()) {
-        for (Route route : routing.routesOf(labelsOf(alert))) {
+        for (Route route : routing.routesOf(alert.staticLabels())) {
           if (isDedicated(route.receiver(), alerts, routing)) {
             found.add(
                 new Heartbeat(
@@ -61,14 +60,10 @@ public record Heartbeat(int rule, String name, String receiver, long periodMilli
             .anyMatch(each -> SERVICES.contains(each.type()));
     Stream<Labels> usual = Stream.of(Labels.EMPTY, Labels.of("severity", "critical"));
     Stream<Labels> others =
-        alerts.stream().filter(each -> !each.isHeartbeat()).map(Heartbeat::labelsOf);
+        alerts.stream().filter(each -> !each.isHeartbeat()).map(Rule::staticLabels);
     return isService
         && Stream.concat(usual, others)
             .noneMatch(each -> routing.receiversOf(each).contains(receiver));
-  }
-
-  private static Labels labelsOf(Rule.Alerting alert) {
-    return SelectorCoverage.staticLabels(alert).with(AlertTransition.ALERT_NAME, alert.name());
   }
 
   /** The longest time from a failure to the page. The notice of the expiry is a last beat. */

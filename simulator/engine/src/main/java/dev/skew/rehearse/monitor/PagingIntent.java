@@ -1,8 +1,6 @@
 package dev.skew.rehearse.monitor;
 
-import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
@@ -38,8 +36,6 @@ public record PagingIntent(Optional<Routing> defaultRouting) {
   /** A templated severity can become any. */
   public boolean mayInclude(Rule.Alerting rule) {
     AlertTemplate severity = rule.labels().get("severity");
-    return (severity != null && !severity.isConstant())
-        || includes(
-            SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, rule.name()));
+    return (severity != null && !severity.isConstant()) || includes(rule.staticLabels());
   }
 }

@@ -11,15 +11,6 @@ import org.snakeyaml.engine.v2.nodes.Node;
  */
 public record Located<V>(V value, Consumer<String> reporter) {
 
-  /** A value that is not in the file, such as a default. */
-  public static <V> Located<V> nowhere(V value) {
-    return new Located<>(
-        value,
-        message -> {
-          throw new AssertionError("a default is invalid: " + message);
-        });
-  }
-
   /** The same syntax, read together with its place. */
   public static <V> Shape<Located<V>> shape(Shape<V> syntax) {
     return new LocatedShape<>(syntax);

@@ -256,7 +256,7 @@ public final class SelectorCoverage {
         family.addAll(Objects.requireNonNullElse(output.labels(), Set.of()));
         written = written.union(matching(output, selector));
       } else {
-        family.add(staticLabels(writer));
+        family.add(writer.staticLabels());
       }
     }
     result = result.union(written);
@@ -310,7 +310,7 @@ public final class SelectorCoverage {
     if (rule instanceof Rule.Alerting) {
       return result.through(rule.name()).withLabels(null);
     }
-    Map<String, String> added = staticLabels(rule).toMap();
+    Map<String, String> added = rule.staticLabels().toMap();
     return result
         .through(rule.name())
         .map(
@@ -319,11 +319,6 @@ public final class SelectorCoverage {
               labels.putAll(added);
               return Labels.of(labels);
             });
-  }
-
-  /** The labels that all series of a rule have. */
-  public static Labels staticLabels(Rule rule) {
-    return rule.staticLabels();
   }
 
   private static <T> List<T> named(

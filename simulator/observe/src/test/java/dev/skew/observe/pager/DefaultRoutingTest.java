@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.Labels;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,9 +33,7 @@ class DefaultRoutingTest {
     List<Rule.Alerting> alerts = alerts(labels);
     Routing routing = DefaultRouting.of(alerts);
     return alerts.stream()
-        .filter(
-            each ->
-                pages(routing, SelectorCoverage.staticLabels(each).with("alertname", each.name())))
+        .filter(each -> pages(routing, each.staticLabels()))
         .map(Rule::name)
         .toList();
   }

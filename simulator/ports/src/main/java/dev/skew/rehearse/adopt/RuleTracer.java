@@ -220,7 +220,7 @@ final class RuleTracer {
 
   /** The matchers that a rule's own labels leave open; empty if these contradict one. */
   private Optional<List<LabelMatcher>> remaining(int rule, List<LabelMatcher> matchers) {
-    Labels own = SelectorCoverage.staticLabels(rules.get(rule));
+    Labels own = rules.get(rule).staticLabels();
     List<LabelMatcher> open = new ArrayList<>();
     for (LabelMatcher each : matchers) {
       if (own.has(each.name()) && !each.matches(own)) {

@@ -4,7 +4,6 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.ExprTrees;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -40,7 +39,7 @@ final class RulerLabels {
     Map<LabelMatcher, Set<String>> selected = new LinkedHashMap<>();
     for (Rule rule : rules) {
       if (rule instanceof Rule.Recording) {
-        explained.addAll(SelectorCoverage.staticLabels(rule).names());
+        explained.addAll(rule.staticLabels().names());
       }
       for (Expr each : ExprTrees.walk(rule.expression()).toList()) {
         if (each instanceof Expr.Aggregate aggregate && rule instanceof Rule.Recording) {

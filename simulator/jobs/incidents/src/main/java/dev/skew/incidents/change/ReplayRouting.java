@@ -38,12 +38,7 @@ public final class ReplayRouting {
       List<Rule.Alerting> alerts, AlertingConfig alerting, Scenario scenario) {
     Routing routing = routed(alerting, scenario).routing().orElseThrow();
     return alerts.stream()
-        .filter(
-            rule -> {
-              Labels labels =
-                  SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, rule.name());
-              return PagingPolicy.whyNotPaging(routing, labels).isEmpty();
-            })
+        .filter(rule -> PagingPolicy.whyNotPaging(routing, rule.staticLabels()).isEmpty())
         .toList();
   }
 

@@ -2,7 +2,6 @@ package dev.skew.map.coverage;
 
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.PromqlEngine;
 import dev.skew.observe.telemetry.Labels;
@@ -82,7 +81,7 @@ final class WatchingRules {
 
   private Shape shapeOf(int version, AdoptedAlert alert, String component) {
     Rule.Alerting rule = alert.rule();
-    Labels labels = SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, "");
+    Labels labels = rule.staticLabels().with(AlertTransition.ALERT_NAME, "");
     return new Shape(
         version,
         masked(PromqlEngine.format(rule.expression()), component),
@@ -102,7 +101,7 @@ final class WatchingRules {
         .filter(series -> belongsTo(series, component))
         .findFirst()
         .ifPresent(labels::putAll);
-    labels.putAll(SelectorCoverage.staticLabels(alert.rule()).toMap());
+    labels.putAll(alert.rule().staticLabels().toMap());
     return routing.receiversOf(Labels.of(labels));
   }
 

@@ -1,7 +1,6 @@
 package dev.skew.map.plan;
 
 import dev.skew.map.trial.RuleRuns;
-import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.lint.DeliveryCheck;
 import dev.skew.observe.lint.SelectorCoverage;
@@ -114,9 +113,6 @@ public final class TeamRules {
                     PagingPolicy.isSeverityLabel(each.getKey()) && !each.getValue().isConstant());
     return hasTemplatedSeverity
         || Severity.of(rule) == Severity.CRITICAL
-        || PagingPolicy.whyNotPaging(
-                routing,
-                SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, rule.name()))
-            .isEmpty();
+        || PagingPolicy.whyNotPaging(routing, rule.staticLabels()).isEmpty();
   }
 }

@@ -2,10 +2,8 @@ package dev.skew.setup.draft;
 
 import dev.skew.map.coverage.ScrapeFacts;
 import dev.skew.map.plan.TeamRules;
-import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.binding.Binding;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Receiver;
@@ -86,9 +84,7 @@ public final class MonitoringQuestions {
   private void askAboutReceivers(List<Pager> answered) {
     paging.stream()
         .map(AdoptedAlert::rule)
-        .map(
-            rule ->
-                SelectorCoverage.staticLabels(rule).with(AlertTransition.ALERT_NAME, rule.name()))
+        .map(Rule::staticLabels)
         .flatMap(labels -> routing.receiversOf(labels).stream())
         .distinct()
         .flatMap(name -> Stream.ofNullable(routing.receivers().get(name)))

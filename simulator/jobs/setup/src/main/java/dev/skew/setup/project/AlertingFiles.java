@@ -1,7 +1,6 @@
 package dev.skew.setup.project;
 
 import dev.skew.monitoring.files.FileTree;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.project.Project;
 import dev.skew.rehearse.simulation.AlertingConfig;
@@ -99,7 +98,7 @@ public record AlertingFiles(
   public static Optional<String> assumedRouting(Inputs inputs) {
     List<String> severities =
         DefaultRouting.presumedAmong(AlertingConfig.of(inputs.rules()).alerts()).stream()
-            .map(rule -> SelectorCoverage.staticLabels(rule).get("severity"))
+            .map(rule -> rule.staticLabels().get("severity"))
             .filter(severity -> severity.matches("[\\w.-]+"))
             .distinct()
             .toList();

@@ -14,10 +14,13 @@ import org.jspecify.annotations.Nullable;
 /** A running server: the postmaster and its processes. */
 public final class Postgres {
 
-  public static final String VERSION = "15.18";
+  private static final int MAJOR_VERSION = 15;
+  private static final int MINOR_VERSION = 18;
+
+  public static final String VERSION = MAJOR_VERSION + "." + MINOR_VERSION;
 
   /** {@link #VERSION} as in {@code server_version_num}. */
-  public static final int VERSION_NUMBER = 150_018;
+  public static final int VERSION_NUMBER = MAJOR_VERSION * 10_000 + MINOR_VERSION;
 
   public static final int PORT = 5432;
 
