@@ -321,6 +321,11 @@ public final class SelectorCoverage {
             });
   }
 
+  /** The labels that all series of a rule have. */
+  public static Labels staticLabels(Rule rule) {
+    return rule.staticLabels();
+  }
+
   private static <T> List<T> named(
       Map<String, ? extends Collection<T>> byMetric, VectorSelector selector) {
     if (!selector.metric().isEmpty()) {

@@ -2,7 +2,6 @@ package dev.skew.incidents.change;
 
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Routing;
@@ -50,7 +49,7 @@ public final class ReplayRouting {
       String alert, AlertingConfig alerting, Routing routing) {
     return Stream.concat(
             Stream.of("page", "critical").map(severity -> Labels.of("severity", severity)),
-            alerting.alerts().stream().map(SelectorCoverage::staticLabels))
+            alerting.alerts().stream().map(Rule::staticLabels))
         .map(labels -> labels.with(AlertTransition.ALERT_NAME, alert))
         .filter(labels -> PagingPolicy.whyNotPaging(routing, labels).isEmpty())
         .map(labels -> labels.without(List.of(AlertTransition.ALERT_NAME)).toMap())

@@ -20,7 +20,6 @@ import dev.skew.map.trial.Score;
 import dev.skew.map.trial.TrialOutcome;
 import dev.skew.observe.alert.AlertTransition;
 import dev.skew.observe.alert.Rule;
-import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.AdoptedAlert;
@@ -136,7 +135,7 @@ public record MapDrawing(
     if (paging.isEmpty()) {
       return Map.of("severity", "critical");
     }
-    List<Labels> all = paging.stream().map(SelectorCoverage::staticLabels).toList();
+    List<Labels> all = paging.stream().map(Rule::staticLabels).toList();
     Map<String, String> labels = new TreeMap<>();
     for (Map.Entry<String, String> label : all.get(0).toMap().entrySet()) {
       boolean isShared =
