@@ -48,7 +48,8 @@ public final class PostgresAnalysis {
   // The versions of the exporter have different names for these.
   private static final List<String> IS_STANDBY =
       List.of("pg_replication_is_replica", "pg_settings_in_hot_standby");
-  static final List<String> LAG = List.of("pg_replication_lag_seconds", "pg_replication_lag");
+  static final String CURRENT_LAG = "pg_replication_lag_seconds";
+  static final List<String> LAG = List.of(CURRENT_LAG, "pg_replication_lag");
   static final List<String> SLOT_ACTIVE =
       List.of("pg_replication_slots_active", "pg_replication_slot_slot_is_active");
 

@@ -1,6 +1,7 @@
 package dev.skew.system.postgres.incident;
 
 import static dev.skew.system.postgres.incident.PostgresAnalysis.ARCHIVED;
+import static dev.skew.system.postgres.incident.PostgresAnalysis.CURRENT_LAG;
 import static dev.skew.system.postgres.incident.PostgresAnalysis.LAG;
 import static dev.skew.system.postgres.incident.PostgresAnalysis.NOT_ARCHIVED;
 import static dev.skew.system.postgres.incident.PostgresAnalysis.PATRONI;
@@ -60,7 +61,7 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
           scrapes.compute(time -> active.at(time, 0) == 0 ? 1 : 0).episodes(value -> value == 1)) {
         if (idle.last() - idle.first() >= MIN_INACTIVE_MILLIS
             && (isLogical || !involvesStandby(idle))) {
-          // The slots of the simulated standbys have names of this form.
+          // A name must be valid, and unlike postgres_N, which the simulated standbys use.
           boolean isFree = name.matches("(?!postgres_\\d+$)[a-z0-9_]{1,63}");
           String text = "Its replication slot " + (isFree ? name + " " : "") + "had no consumer.";
           evidence.add(
@@ -70,6 +71,7 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
     }
   }
 
+  /** Whether a fault of another server, or one that isolates this one, explains an idle slot. */
   private boolean involvesStandby(Episode when) {
     return evidence.on(cluster.servers()).stream()
         .filter(
@@ -141,6 +143,7 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
               .toList();
       double seconds = lag.at(behind.last(), 0);
       long stoppedMillis = behind.last() - Math.round(1000 * seconds);
+      // Replay has stopped if the last replayed commit is the same at both ends of the episode.
       boolean hasStopped =
           Math.abs(behind.first() - 1000 * lag.at(behind.first(), 0) - stoppedMillis) < 1000;
       boolean hasWrites =
@@ -154,7 +157,8 @@ record WalFaults(RecordedCluster cluster, RecordedServer server, DetectorResults
             "It replayed nothing for " + Units.duration(seconds) + " while its primary wrote.";
         Episode when = behind.startingIn(stoppedMillis, stoppedMillis + 1000);
         DetectedFault pause = DetectedFault.of(PAUSED, server, when, text);
-        addPause(pause.withAlternativeIf(!server.target().has(LAG.get(0)), Kind.PARTITION));
+        boolean hasOlderExporter = !server.target().has(CURRENT_LAG);
+        addPause(pause.withAlternativeIf(hasOlderExporter, Kind.PARTITION));
       } else if (causes.isEmpty()) {
         evidence.note(
             "The lag of %s reached %s at %s, and the metrics show no cause; its primary may have had no writes."
