@@ -73,7 +73,7 @@ final class ExpectationEvaluator {
   /** Why the last value could not be compared; empty if it could. */
   private String undecidedAtEnd = "";
 
-  /** The same for any of the sampled values. */
+  /** Why one of the sampled values could not be compared; empty if all could. */
   private String undecidedSample = "";
 
   /** The first value that decided an {@code ANY} or {@code ALWAYS} expectation. */
@@ -336,7 +336,7 @@ final class ExpectationEvaluator {
             .filter(error -> Double.isNaN(reportedValue()))
             .map(Caveat::notTested)
             .or(() -> telemetry.caveat(expectation, value, startNanos, endNanos, stoppedNanos))
-            .or(() -> omissionAtEnd.filter(any -> isUpperBound() && measured.met()))
+            .or(() -> omissionAtEnd.filter(any -> measured.met()))
             .map(caveat -> caveat.applyTo(measured))
             .orElse(measured);
 
@@ -384,7 +384,7 @@ final class ExpectationEvaluator {
         .or(() -> needsOperations && !readsLedger() ? exposure.problem() : Optional.empty());
   }
 
-  private boolean isUpperBound() {
+  boolean isUpperBound() {
     return edge != Edge.ANY && !subject.holds(Double.POSITIVE_INFINITY);
   }
 

@@ -23,6 +23,7 @@ import dev.skew.world.check.LossCause;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.fault.nemesis.Nemesis;
+import dev.skew.world.kv.Outcome;
 import dev.skew.world.node.StepObserver;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
@@ -81,6 +82,9 @@ public final class Observers implements StepObserver, HistoryObserver {
 
   /** Null if the report has no measures. */
   private final @Nullable DegradationMeter degradation;
+
+  /** When the latest acknowledged write was sent. */
+  private long lastWriteNanos = -1;
 
   private final boolean tracksRecovery;
   private final AuditTrail audit = new AuditTrail();
@@ -269,6 +273,17 @@ public final class Observers implements StepObserver, HistoryObserver {
     return results;
   }
 
+  /** Whether there are expectations, and the window of each has ended by the first fault. */
+  public boolean missesFaults() {
+    long faultNanos = cluster.faultStarts().firstNanos().orElse(Long.MIN_VALUE);
+    return !evaluators.isEmpty()
+        && evaluators.stream().allMatch(each -> each.endNanos() <= faultNanos);
+  }
+
+  private boolean needsEvidence() {
+    return ModelFeature.EVIDENCE_FOR_RESULTS.isIn(cluster.scenario().model());
+  }
+
   /** The measures of every report, by name, without those that have no finite value. */
   public Map<String, Number> measures(long atNanos) {
     Map<String, Number> values = new LinkedHashMap<>();
@@ -354,6 +369,9 @@ public final class Observers implements StepObserver, HistoryObserver {
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {
     boolean isUsers = cluster.isFromWorkload(invocation);
+    if (completion.outcome() == Outcome.OK && invocation.operation().isWrite()) {
+      lastWriteNanos = Math.max(lastWriteNanos, invocation.invokedNanos());
+    }
     if (isUsers) {
       cluster.faultStarts().onCompleted(invocation, completion);
     }
@@ -405,10 +423,8 @@ public final class Observers implements StepObserver, HistoryObserver {
       evaluator.compareWith(
           Objects.requireNonNullElse(factory.of(probe.type(), WorkloadScope.ALL), UNUSED));
     }
-    if (expectation.probe() instanceof Probe.OfMeasure probe
-        && StoppedReplicas.areLeftOutOf(probe.type(), scenario)) {
-      WorkloadScope scope = WorkloadScope.of(scenario, expectation.workload());
-      evaluator.qualifyWith(() -> StoppedReplicas.caveat(scope, cluster));
+    if (needsEvidence()) {
+      evaluator.qualifyWith(new WindowDoubts(evaluator, cluster, () -> lastWriteNanos)::caveat);
     }
     if (expectation.probe() instanceof Probe.OfEvent probe) {
       EventDoubt.of(probe, cluster)

@@ -149,7 +149,7 @@ public final class RecoveryMeter {
         || (ongoingLoss.wasLosingAtLastWrite() && isFaultActive.getAsBoolean());
   }
 
-  /** The same if the latest lost write is taken to be the last. */
+  /** The recovery time if the latest lost write is taken to be the last. */
   private double apparentRecoverySeconds(long fromNanos) {
     double ofRequests = storm.hasServices() ? storm.secondsSince(fromNanos) : 0;
     return Math.max(health.secondsSince(fromNanos), ofRequests);

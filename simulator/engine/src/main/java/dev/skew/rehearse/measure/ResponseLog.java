@@ -54,7 +54,7 @@ public final class ResponseLog {
     return log;
   }
 
-  /** The same, but counts from the start of the run. */
+  /** A log that counts from the start of the run. */
   public static ResponseLog fromStart(Cluster cluster) {
     ResponseLog log = of(cluster);
     log.isStarted = true;

@@ -77,7 +77,7 @@ public final class LieWatch {
     return quarantineSecondsSince(0);
   }
 
-  /** The same without the nodes that were quarantined before a time. */
+  /** The longest wait for a quarantine, without the nodes quarantined before a time. */
   public double quarantineSecondsSince(long fromNanos) {
     double longest = 0;
     for (Map.Entry<NodeId, Long> detected : detectedNanos.entrySet()) {

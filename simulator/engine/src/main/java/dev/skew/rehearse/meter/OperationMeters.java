@@ -55,7 +55,7 @@ public final class OperationMeters {
     return completed(filter, false);
   }
 
-  /** The same, optionally with the operations that servers send to data stores. */
+  /** Counts matching operations, optionally with the ones that servers send to data stores. */
   public static Meter completed(CompletionFilter filter, boolean followsServers) {
     return new Meter.OfCompletions() {
       private long count;

@@ -96,7 +96,7 @@ public final class AlertAudit {
     return missingData(rule).or(() -> failure(rule, 0, nowNanos));
   }
 
-  /** The same for a query in a time window. */
+  /** Why a query was not tested in a time window; empty if it was. */
   Optional<String> untested(Expr query, long fromNanos, long toNanos) {
     return explain(coverage.of(query))
         .or(() -> firstFailure(coverage.dependencies(query).stream(), fromNanos, toNanos));

@@ -14,7 +14,12 @@ import java.util.Optional;
 
 /** Prevents an expectation on alerting from passing vacuously in its time window. */
 record AlertGate(
-    AlertAudit audit, AlertingConfig config, RunDates dates, long fromNanos, long toNanos) {
+    AlertAudit audit,
+    AlertingConfig config,
+    RunDates dates,
+    long fromNanos,
+    long toNanos,
+    boolean needsEvidence) {
 
   /**
    * Checks an expectation on the number of times that an alert fires.
@@ -81,7 +86,11 @@ record AlertGate(
     }
     List<String> notes = new ArrayList<>();
     if (fired.stream().allMatch(each -> each.notifiedMillis().isEmpty())) {
-      notes.add("the notification was not yet due when the run ended");
+      String reason = "the notification was not yet due when the run ended";
+      if (needsEvidence && config.routing().isPresent()) {
+        return Optional.of(Caveat.inconclusive(reason, "let the run go on, or shorten group_wait"));
+      }
+      notes.add(reason);
     }
     for (AlertDelivery each : fired) {
       notes.addAll(

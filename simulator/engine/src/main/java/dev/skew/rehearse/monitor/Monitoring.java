@@ -430,7 +430,7 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return alerts(routing, List.of(), atNanos);
   }
 
-  /** The same with the configured routing, or the default of the model. */
+  /** The alerts under the configured routing, or the default of the model. */
   public AlertHistory alerts(AlertingConfig config, long atNanos) {
     return alerts(config.routingFor(scenario), atNanos);
   }
@@ -440,13 +440,13 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return log.dispatch(routing, log.silencesWith(List.of()), downtime(), atNanos);
   }
 
-  /** The same with further silences, besides the run's own. */
+  /** The alerts under a routing, with further silences besides the run's own. */
   public AlertHistory alerts(Routing routing, List<Silence> silences, long atNanos) {
     Deliveries deliveries = log.dispatch(routing, log.silencesWith(silences), downtime(), atNanos);
     return AlertHistory.of(dates, episodes(), deliveries);
   }
 
-  /** The same with only the silences of the commands and timeline entries that are selected. */
+  /** The alerts with only the silences of the selected commands and timeline entries. */
   public AlertHistory alertsSilencedBy(Predicate<String> entries, Routing routing, long atNanos) {
     Deliveries deliveries = log.dispatch(routing, log.silencesOf(entries), downtime(), atNanos);
     return AlertHistory.of(dates, episodes(), deliveries);

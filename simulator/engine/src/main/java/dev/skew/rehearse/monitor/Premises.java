@@ -107,7 +107,7 @@ public final class Premises {
     return new Firewalls(cluster).pass(from, to, request);
   }
 
-  /** The same for a connection. The port of a service leads to the one of its pod. */
+  /** Whether a connection passes. The port of a service leads to the one of its pod. */
   public boolean connects(@Nullable NodeId from, NodeId to, int port) {
     return passes(from, to, Packet.to(new Firewalls(cluster).podPort(to).orElse(port)));
   }

@@ -48,7 +48,7 @@ public interface ScrapeEndpoint extends Exporter {
   /** The series that it may export later, such as after a failure, without target labels. */
   List<Labels> failureSeries();
 
-  /** The same, but it may leave out the metrics that are not wanted. */
+  /** The series that appear only in a failure; it may leave out unwanted metrics. */
   default List<Labels> failureSeries(Predicate<String> isWanted) {
     return failureSeries();
   }

@@ -149,8 +149,9 @@ public final class TelemetryMeters {
     if (probe instanceof Probe.OfAlert alert) {
       return gate.alert(alert.alert(), alert.condition(), value);
     }
-    if (probe instanceof Probe.OfMetric) {
-      return gate.metric(expectation.span().edge());
+    if (probe instanceof Probe.OfMetric metric) {
+      Expr query = parse(request.scenario(), metric.expression());
+      return gate.metric(query, metric.condition(), expectation.span().edge());
     }
     if (probe instanceof Probe.OfMeasure measure && measure.type() == Measure.ALERTS_PAGED) {
       return gate.alertsPaged(measure.condition(), audit(nowNanos).alarmsOn(measure.reads()));
@@ -177,7 +178,8 @@ public final class TelemetryMeters {
             config().evaluatedBy(monitoring()),
             monitoring().dates(),
             fromNanos,
-            toNanos);
+            toNanos,
+            needsEvidence());
     if (probe instanceof Probe.OfAlert alert) {
       return gate.alert(alert, value);
     }

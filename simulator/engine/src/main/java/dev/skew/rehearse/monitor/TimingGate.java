@@ -1,6 +1,7 @@
 package dev.skew.rehearse.monitor;
 
 import dev.skew.observe.alert.Downtime;
+import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.simulation.Alarm;
@@ -60,7 +61,7 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
   }
 
   /** Checks an expectation on a query, which reads stale samples while Prometheus is stopped. */
-  Optional<Caveat> metric(Expectation.Edge edge) {
+  Optional<Caveat> metric(Expr query, Condition condition, Expectation.Edge edge) {
     boolean readsStaleSamples =
         switch (edge) {
           case END -> isStoppedSince(toNanos);
@@ -71,7 +72,10 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
             Caveat.inconclusive(
                 "Prometheus was stopped, so the query read old samples",
                 "move the window, or expect a measure"))
-        .filter(caveat -> readsStaleSamples);
+        .filter(caveat -> readsStaleSamples)
+        .or(
+            () ->
+                new VanishedSeries(monitoring, fromNanos, toNanos).caveat(query, condition, edge));
   }
 
   /**

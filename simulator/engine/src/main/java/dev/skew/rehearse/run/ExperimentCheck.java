@@ -6,6 +6,8 @@ import dev.skew.kernel.text.Listing;
 import dev.skew.rehearse.measure.ExpectedRefusals;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.StepRole;
+import dev.skew.rehearse.scenario.StoryStep;
 import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
@@ -107,6 +109,36 @@ final class ExperimentCheck {
         .map(each -> undecided("the fault has an effect: " + each.description(), result))
         .distinct()
         .toList();
+  }
+
+  /**
+   * Why the expectations of a run that has reached its end say nothing about its faults.
+   *
+   * @param missesFaults whether every window had ended when the first fault started
+   */
+  Optional<ExpectationResult> untestedFaults(boolean missesFaults) {
+    if (!ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
+      return Optional.empty();
+    }
+    if (missesFaults && scenario.story().steps().stream().noneMatch(StoryStep::isChecked)) {
+      return Optional.of(
+          undecided(
+              "an expectation covers a fault",
+              CheckResult.inconclusive(
+                  "every window ends before the first fault", "move a window to the fault")));
+    }
+    List<StoryStep> faults =
+        scenario.story().steps().stream()
+            .filter(step -> step.role() == StepRole.FAULT && step.command().isPresent())
+            .toList();
+    boolean mayAllBeSkipped = !faults.isEmpty() && faults.stream().allMatch(StoryStep::isOptional);
+    return mayAllBeSkipped && injected.isEmpty()
+        ? Optional.of(
+            undecided(
+                "a fault starts",
+                CheckResult.inconclusive(
+                    "every fault is optional, and none started", "give one of them a time")))
+        : Optional.empty();
   }
 
   /** The faults that never started, although nothing is wrong with their commands. */

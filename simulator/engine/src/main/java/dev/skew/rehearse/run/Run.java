@@ -352,6 +352,8 @@ public final class Run implements AutoCloseable {
     results.addAll(experiment.neutralFaults());
     if (!stopped && !isEndedByListener && atNanos < scenario.duration().toNanos()) {
       experiment.earlyStop(atNanos, invariants.areEnforced()).ifPresent(results::add);
+    } else if (!stopped) {
+      experiment.untestedFaults(observers.missesFaults()).ifPresent(results::add);
     }
     boolean met = results.stream().noneMatch(Report.ExpectationResult::failsTheRun);
     Map<String, Number> measures = observers.measures(atNanos);

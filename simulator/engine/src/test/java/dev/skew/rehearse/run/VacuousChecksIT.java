@@ -180,6 +180,66 @@ class VacuousChecksIT {
         .isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          mysql_up                            | continuous: true | UNDECIDED
+          min(mysql_up)                       | edge: end        | UNDECIDED
+          'mysql_up{instance=~"mysql-0.*"}'   | continuous: true | PASSED
+          sum(mysql_up)                       | edge: end        | PASSED
+          """)
+  void aSeriesThatVanishedWithItsTargetMeetsNoExpectation(
+      String query, String edge, Verdict verdict) {
+    String crash = "timeline: [{ at: 20s, fault: chaos node crash --nodes mysql-1 }]\n";
+    String isUp = "metric: '%s', comparator: equal, value: 1, start: 16s, %s";
+
+    assertThat(
+            verdictOf(
+                database(2).replace("40s", "1m") + crash + expect(isUp.formatted(query, edge))))
+        .isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          value: 50%                        | PASSED
+          value: 30%, continuous: true, start: 10s | UNDECIDED
+          value: 100%, continuous: true     | FAILED
+          value: 99%, end: 1m               | UNDECIDED
+          value: 99%, edge: any             | UNDECIDED
+          value: 99%, edge: any, start: 150s | PASSED
+          """)
+  void theHealthyTimeBeforeAFaultMeetsNoExpectation(String keys, Verdict verdict) {
+    String succeeds = expect("measure: request-success, comparator: at-least, " + keys);
+
+    assertThat(verdictOf(SHOP + CRASH + succeeds)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"up == 0, UNDECIDED", "up == 1, PASSED"})
+  void aRunInWhichNoOptionalFaultStartsShowsNothing(String condition, Verdict verdict) {
+    String timeline =
+        "timeline: [{ at: 1m, for: 10s, optional: true, when: { metric: %s }, fault: chaos service fail --service pay }]\n";
+    String succeeds = expect("measure: request-success, comparator: at-least, value: 50%");
+
+    assertThat(verdictOf(SHOP + timeline.formatted(condition) + succeeds)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"39s, FAILED", "5s, UNDECIDED"})
+  void aReplicaDoesNotKeepUpIfNothingIsWritten(String stop, Verdict verdict) {
+    String scenario =
+        database(2).replace("open:", "stop: %s, open:".formatted(stop))
+            + "timeline: [{ at: 10s, fault: chaos replication stop --nodes mysql-1 }]\n"
+            + expect("measure: replica-lag-max, comparator: at-most, value: 5s");
+
+    assertThat(verdictOf(scenario)).isEqualTo(verdict);
+  }
+
   private static String database(int servers) {
     return """
         name: orders

@@ -1,0 +1,76 @@
+package dev.skew.rehearse.monitor;
+
+import dev.skew.kernel.SimTime;
+import dev.skew.observe.lint.ExprTrees;
+import dev.skew.observe.promql.AggregateOperator;
+import dev.skew.observe.promql.Expr;
+import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.promql.PromqlResult;
+import dev.skew.rehearse.scenario.Expectation;
+import dev.skew.rehearse.scenario.Expectation.Condition;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps an expectation on a query from being met because the series of a failed target are gone, as
+ * with {@code mysql_up} of a machine that has lost power.
+ */
+record VanishedSeries(Monitoring monitoring, long fromNanos, long toNanos) {
+
+  Optional<Caveat> caveat(Expr query, Condition condition, Expectation.Edge edge) {
+    if (edge == Expectation.Edge.ANY || !needsEverySeries(query, condition)) {
+      return Optional.empty();
+    }
+    String down =
+        edge == Expectation.Edge.ALWAYS
+            ? "min_over_time(up[%dms]) == 0".formatted(lengthMillis(fromNanos))
+            : "up == 0";
+    return ExprTrees.walk(query)
+        .flatMap(each -> each instanceof Expr.VectorSelector it ? Stream.of(it) : Stream.empty())
+        .filter(selector -> !selector.metric().isEmpty() && !selector.metric().equals("up"))
+        .flatMap(selector -> suppliersAmong(down, selector))
+        .findFirst()
+        .map(
+            instance ->
+                Caveat.inconclusive(
+                    "the query lacked the series of %s, whose scrapes failed".formatted(instance),
+                    "select the other instances, or count the series with sum"));
+  }
+
+  /** A sum or a count shows that a series is missing, and so does the lower limit of a maximum. */
+  private static boolean needsEverySeries(Expr query, Condition condition) {
+    return ExprTrees.walk(query)
+        .noneMatch(
+            each ->
+                each instanceof Expr.Aggregate aggregate
+                    && toleratesGaps(aggregate.operator(), condition));
+  }
+
+  private static boolean toleratesGaps(AggregateOperator operator, Condition condition) {
+    return switch (operator) {
+      case SUM, COUNT -> true;
+      case MAX -> condition.holds(Double.POSITIVE_INFINITY);
+      case MIN -> condition.holds(Double.NEGATIVE_INFINITY);
+      default -> false;
+    };
+  }
+
+  /** The targets that a query on {@code up} selects, and that have supplied a selector. */
+  private Stream<String> suppliersAmong(String targets, Expr.VectorSelector selector) {
+    Expr unshifted =
+        new Expr.VectorSelector(
+            selector.metric(), selector.matchers(), Expr.Shift.NONE, selector.span());
+    String query =
+        "(%s) and on (job, instance) last_over_time(%s[%dms])"
+            .formatted(targets, PromqlEngine.format(unshifted), lengthMillis(0));
+    PromqlEngine engine = monitoring.engine();
+    PromqlResult result =
+        engine.instant(engine.parse(query), monitoring.series(), monitoring.millisAt(toNanos));
+    return ((PromqlResult.Vector) result)
+        .samples().stream().map(sample -> sample.labels().get("instance"));
+  }
+
+  private long lengthMillis(long sinceNanos) {
+    return Math.max(1, (toNanos - sinceNanos) / SimTime.MILLISECOND);
+  }
+}
