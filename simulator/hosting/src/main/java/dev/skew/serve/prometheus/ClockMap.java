@@ -158,7 +158,7 @@ public final class ClockMap {
     return Instant.ofEpochMilli(toWall(virtualMillis)).toString();
   }
 
-  /** The same, or Go's zero time for an event that has not happened. */
+  /** The wall-clock date, or Go's zero time for an event that has not happened. */
   String toWallDate(OptionalLong virtualMillis) {
     return virtualMillis.isPresent()
         ? toWallDate(virtualMillis.getAsLong())

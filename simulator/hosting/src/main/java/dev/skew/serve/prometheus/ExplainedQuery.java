@@ -23,7 +23,7 @@ public record ExplainedQuery(PromqlResult result, List<String> infos) {
     return of(monitoring, text, part -> engine.instant(part, monitoring.series(), atMillis));
   }
 
-  /** The same for a range query. */
+  /** Evaluates and explains a range query. */
   public static ExplainedQuery range(
       Monitoring monitoring, String text, long startMillis, long endMillis, long stepMillis) {
     PromqlEngine engine = engine(monitoring);

@@ -77,7 +77,7 @@ public final class PrometheusApi {
     return handle(method, path, parameters, /* lintsRules= */ true);
   }
 
-  /** The same, with or without the lint notes of rules. */
+  /** Answers a request, with or without the lint notes of rules. */
   public ApiHttpResponse handle(
       String method, String path, Map<String, List<String>> parameters, boolean lintsRules) {
     Endpoint endpoint = !lintsRules && path.equals("rules") ? plainRules : endpoint(path);

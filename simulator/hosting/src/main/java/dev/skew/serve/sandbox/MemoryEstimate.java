@@ -66,7 +66,7 @@ public final class MemoryEstimate {
     return (long) (bytes + series * (SERIES_BYTES + extraLabels(scenario) * LABEL_BYTES));
   }
 
-  /** The same with rules that may be larger than the built-in ones. */
+  /** The initial estimate with rules that may be larger than the built-in ones. */
   static long initialBytes(Scenario scenario, List<RuleGroup> rules) {
     return initialBytes(scenario)
         + Math.max(0, ruleBytes(rules) - ruleBytes(scenario.model().rules()));

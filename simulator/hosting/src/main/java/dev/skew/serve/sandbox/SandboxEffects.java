@@ -45,7 +45,7 @@ final class SandboxEffects {
     return storeAll(List.of(event), replyTo);
   }
 
-  /** The same for several events, of which either all or none are stored. */
+  /** Stores either all of several events or none of them. */
   EffectBuilder<SandboxEvent, SandboxState> storeAll(
       List<SandboxEvent> events, ActorRef<? extends StatusReply<?>> replyTo) {
     writer = replyTo;

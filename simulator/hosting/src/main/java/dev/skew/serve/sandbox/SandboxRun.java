@@ -222,7 +222,7 @@ public final class SandboxRun implements AutoCloseable {
     return requestWith(commands.executed());
   }
 
-  /** The same with the commands that have yet to run, for a replay that goes further. */
+  /** The request with the commands that have yet to run, for a replay that goes further. */
   public RunRequest plannedRequest() {
     return requestWith(commands.planned());
   }

@@ -62,7 +62,7 @@ public record ProjectManifest<P>(
         });
   }
 
-  /** The same for a text. */
+  /** Parses the text of a manifest. */
   public static <P> ProjectManifest<P> parse(String name, String text, Resolver<P> resolver) {
     Problems problems = new Problems(name);
     YamlValue root = YamlValue.read(text, KIND, problems);

@@ -38,7 +38,7 @@ public final class BatchProgress {
     show();
   }
 
-  /** The same with the name of the experiment that finished last. */
+  /** Shows the progress, with the name of the experiment that finished last. */
   public synchronized void show(int finished, int total, String experiment) {
     done = finished;
     experiments = total;

@@ -30,7 +30,7 @@ final class CommandLineReader {
     return nextCommand(text -> Shell.isUnfinished(prompt, text), beforeContinuation);
   }
 
-  /** The same for a session that decides which lines continue. */
+  /** Reads the next command of a session that decides which lines continue. */
   @Nullable String nextCommand(Predicate<String> isUnfinished, Runnable beforeContinuation)
       throws IOException {
     String command = next();

@@ -40,7 +40,7 @@ record HostedDrill(RemoteSandbox server, String id, String invitation, String tr
     return address(server, id) + "#token=" + token;
   }
 
-  /** The same without a token. */
+  /** The address of a drill's page, without a token. */
   static String address(RemoteSandbox server, String id) {
     return "%s/sandboxes/%s/drill"
         .formatted(server.server().toString().replaceFirst("/+$", ""), id);

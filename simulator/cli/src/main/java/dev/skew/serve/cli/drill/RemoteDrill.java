@@ -83,7 +83,7 @@ final class RemoteDrill {
         console, scenarioFields(console, scenario, model, options), seedOrDefault(seed), model);
   }
 
-  /** The same for a generated incident. */
+  /** Starts a drill on a generated incident. */
   int start(Console console, Assignment incident, MonitoringOptions options) {
     CourseDrill drill = incident.drill();
     return create(

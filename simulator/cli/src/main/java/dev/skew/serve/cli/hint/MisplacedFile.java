@@ -34,7 +34,7 @@ public final class MisplacedFile {
         .or(() -> command.options().stream().flatMap(each -> inOption(each).stream()).findFirst());
   }
 
-  /** The same for arguments that the command has no place for. */
+  /** Advice on a file among the arguments that the command has no place for. */
   public Optional<String> adviceOnSurplus(List<String> arguments) {
     return among(arguments, acceptedArguments());
   }

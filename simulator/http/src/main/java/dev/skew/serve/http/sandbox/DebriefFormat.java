@@ -36,7 +36,7 @@ public enum DebriefFormat {
         .orElse(HTML);
   }
 
-  /** The same for a postmortem, which is JSON unless Markdown is asked for. */
+  /** The accepted format of a postmortem, which is JSON unless Markdown is asked for. */
   static DebriefFormat acceptedForPostmortem(String header) {
     return accepted(header) == MARKDOWN ? MARKDOWN : JSON;
   }

@@ -73,7 +73,7 @@ public record MonitoringRequest(
     return read("rules", scenario);
   }
 
-  /** The same for rules in another field. */
+  /** Parses the files, with the rules from another field. */
   public MonitoringSetup read(String field, Scenario scenario) {
     List<SandboxDefinition.RuleText> files =
         RuleField.files(field, rules, scenario.model()).stream()
@@ -144,7 +144,7 @@ public record MonitoringRequest(
     return audited(read, "routing");
   }
 
-  /** The same with another name for the routing. */
+  /** The files to audit, with another name for the routing. */
   public List<RepositoryFile> audited(MonitoringSetup read, String routingName) {
     return routing == null
         ? List.of()
