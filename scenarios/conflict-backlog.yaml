@@ -56,6 +56,7 @@ expect:
     comparator: at-least
     value: 20
     edge: any
+    start: 120s
     end: 130s
     comment: siblings accumulate
   - measure: conflicts
