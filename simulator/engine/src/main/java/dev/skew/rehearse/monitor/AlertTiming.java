@@ -17,7 +17,7 @@ public record AlertTiming(Monitoring monitoring) {
    * The alerts that were active before the first fault, and still were when that fault started.
    * Their firing says nothing about the faults, as with an inverted comparison.
    */
-  Set<String> standingAlerts() {
+  public Set<String> standingAlerts() {
     OptionalLong faultNanos = monitoring.cluster().faultStarts().firstNanos();
     if (faultNanos.isEmpty()) {
       return Set.of();

@@ -37,7 +37,10 @@ public record LostTelemetry(String job, String node, boolean keepsTargets) imple
   }
 
   boolean covers(Candidate candidate) {
-    DiscoveredTarget target = candidate.endpoint().target();
+    return covers(candidate.endpoint().target());
+  }
+
+  boolean covers(DiscoveredTarget target) {
     return (job.isEmpty() || job.equals(target.job().label()))
         && (node.isEmpty() || node.equals(target.node()));
   }

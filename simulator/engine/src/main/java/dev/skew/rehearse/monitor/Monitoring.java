@@ -178,9 +178,8 @@ public final class Monitoring implements RunListener, ScrapedTarget.Index {
     return manager.listed();
   }
 
-  /** Also the targets that are gone, in no particular order. */
-  List<ScrapedTarget> allTargets() {
-    return manager.allTargets();
+  ScrapeManager manager() {
+    return manager;
   }
 
   @Override

@@ -121,7 +121,7 @@ public final class RunTelemetry implements ScrapedTarget.Index {
             .failureSeries(target, name -> !listed.contains(name) || isRead.test(name))
             .forEach(list);
       }
-      monitoring.allTargets().forEach(run::add);
+      monitoring.manager().allTargets().forEach(run::add);
       run.downtime = monitoring.downtime();
       run.silences = monitoring.cluster().silences().forPager(monitoring.millisAt(0), any -> true);
       return run;

@@ -7,6 +7,7 @@ import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.ScrapeAnswer;
 import dev.skew.observe.telemetry.ScrapeTarget;
 import dev.skew.observe.telemetry.Scraper;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunDates;
 import dev.skew.world.fault.nemesis.Injection;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -29,6 +31,7 @@ final class ScrapeManager implements Onlooker {
   private static final long REFRESH_NANOS = 5 * SimTime.SECOND;
 
   private final Scraper scraper;
+  private final RunDates dates;
   private final DowntimeTracker downtime;
   private final List<Monitoring.ScrapeFailure> failures = new ArrayList<>();
   private Supplier<List<Candidate>> discovery = List::of;
@@ -42,6 +45,9 @@ final class ScrapeManager implements Onlooker {
 
   /** Also those that are gone, whose series remain. */
   private final Map<Labels, ScrapedTarget> targets = new HashMap<>();
+
+  /** By the number of their injection. */
+  private final Map<Long, ScrapeGap> gaps = new LinkedHashMap<>();
 
   private boolean isDynamic;
   private long nextRefreshNanos = Long.MAX_VALUE;
@@ -57,6 +63,7 @@ final class ScrapeManager implements Onlooker {
   ScrapeManager(Scraper scraper, RunDates dates) {
     this.downtime = new DowntimeTracker(dates);
     this.scraper = scraper;
+    this.dates = dates;
   }
 
   /**
@@ -120,12 +127,32 @@ final class ScrapeManager implements Onlooker {
       nextRefreshNanos += REFRESH_NANOS;
       refresh();
     }
-    downtime.update(injections.get(), atNanos);
+    List<Injection> active = injections.get();
+    downtime.update(active, atNanos);
+    for (Injection each : active) {
+      if (each.command().fault() instanceof LostTelemetry fault) {
+        extendGap(each, fault::covers);
+      } else if (each.command().fault() instanceof FailedScrapes fault) {
+        extendGap(each, fault::covers);
+      }
+    }
     if (downtime.isPrometheusDown(atNanos)) {
       scraper.skip(atNanos);
     } else {
       scraper.scrape(atNanos);
     }
+  }
+
+  /** An active fault can have an effect until the next refresh. */
+  private void extendGap(Injection fault, Predicate<DiscoveredTarget> covered) {
+    gaps.put(
+        fault.number(),
+        new ScrapeGap(
+            covered, dates.millisAt(fault.sinceNanos()), dates.millisAt(nextRefreshNanos)));
+  }
+
+  List<ScrapeGap> gaps() {
+    return List.copyOf(gaps.values());
   }
 
   @Override

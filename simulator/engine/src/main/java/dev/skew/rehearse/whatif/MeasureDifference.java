@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,14 +53,18 @@ public record MeasureDifference(
           Measure.WRITES_FROZEN);
 
   /** All differing measures, sorted by name. */
-  public static List<MeasureDifference> between(Report base, Report forked, boolean canBeBetter) {
+  public static List<MeasureDifference> between(
+      Report base, Report forked, Predicate<String> canBeBetter) {
     Map<String, Number> ours = base.measures();
     Map<String, Number> theirs = forked.measures();
     Set<String> names = new TreeSet<>(ours.keySet());
     names.addAll(theirs.keySet());
     return names.stream()
         .filter(name -> !Objects.equals(ours.get(name), theirs.get(name)))
-        .map(name -> new MeasureDifference(name, ours.get(name), theirs.get(name), canBeBetter))
+        .map(
+            name ->
+                new MeasureDifference(
+                    name, ours.get(name), theirs.get(name), canBeBetter.test(name)))
         .toList();
   }
 

@@ -48,12 +48,20 @@ public record RunComparison(
 
   /** All differing measures, sorted by name. */
   public List<MeasureDifference> measures() {
-    return MeasureDifference.between(base.report(), forked.report(), canBeBetter());
+    return MeasureDifference.between(
+        base.report(),
+        forked.report(),
+        forked.served().possibleGainsOver(base.served(), fork.firstChangeNanos()));
   }
 
   /** Whether the branch has the evidence for any gain. */
   public boolean canBeBetter() {
-    return forked.served().canShowGainOver(base.served(), fork.firstChangeNanos());
+    return forked.served().hasEnoughRequests(base.served(), fork.firstChangeNanos());
+  }
+
+  /** Whether the branch has the evidence for a gain in the measures that need writes. */
+  public boolean hasEnoughWrites() {
+    return forked.served().hasEnoughWrites(base.served(), fork.firstChangeNanos());
   }
 
   /** Faults, repairs and violations that occurred in one branch only, or at another time. */

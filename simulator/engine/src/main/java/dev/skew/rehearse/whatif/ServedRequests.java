@@ -2,10 +2,15 @@ package dev.skew.rehearse.whatif;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Counts the requests that a run serves, as the evidence for a comparison. A system that is down
@@ -18,18 +23,61 @@ public final class ServedRequests implements RunListener {
   /** Of the requests that the other run has served. */
   private static final double MIN_SHARE = 0.1;
 
+  /** Other measures, such as lag, staleness and losses, can improve for lack of writes alone. */
+  private static final Set<String> VALID_WITHOUT_WRITES =
+      Stream.of(
+              Measure.READ_AVAILABILITY,
+              Measure.MINORITY_READ_AVAILABILITY,
+              Measure.READ_P50,
+              Measure.READ_P99,
+              Measure.REQUEST_SUCCESS,
+              Measure.CRITICAL_SUCCESS,
+              Measure.GOODPUT,
+              Measure.LEADERS_AT_ONCE,
+              Measure.LEADER_CHANGES,
+              Measure.LEADERLESS_TIME,
+              Measure.ELECTIONS,
+              Measure.PROMOTIONS,
+              Measure.SPLIT_BRAIN_TIME,
+              Measure.TWO_PRIMARIES_TIME,
+              Measure.NO_PRIMARY_TIME,
+              Measure.CLOCK_SKEW,
+              Measure.NODES_UP)
+          .map(Measure::label)
+          .collect(Collectors.toUnmodifiableSet());
+
   private final RequestCounts counts = new RequestCounts(PERIOD_MILLIS);
+  private final RequestCounts writes = new RequestCounts(PERIOD_MILLIS);
 
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
-    cluster.observeCompletions(counts::onCompleted);
+    cluster.observeCompletions(
+        (invocation, completion) -> {
+          counts.onCompleted(invocation, completion);
+          if (invocation.operation().isWrite()) {
+            writes.onCompleted(invocation, completion);
+          }
+        });
     return List.of();
   }
 
-  /** Whether this run has served enough after a time to count as better than another. */
-  public boolean canShowGainOver(ServedRequests other, long sinceNanos) {
-    RequestCounts.Count own = after(sinceNanos);
-    RequestCounts.Count others = other.after(sinceNanos);
+  /** The names of the measures in which this run can count as better than another after a time. */
+  public Predicate<String> possibleGainsOver(ServedRequests other, long sinceNanos) {
+    boolean hasRequests = hasEnoughRequests(other, sinceNanos);
+    boolean hasWrites = hasEnoughWrites(other, sinceNanos);
+    return measure -> hasRequests && (hasWrites || VALID_WITHOUT_WRITES.contains(measure));
+  }
+
+  boolean hasEnoughRequests(ServedRequests other, long sinceNanos) {
+    return isEnough(after(counts, sinceNanos), after(other.counts, sinceNanos));
+  }
+
+  boolean hasEnoughWrites(ServedRequests other, long sinceNanos) {
+    RequestCounts.Count others = after(other.writes, sinceNanos);
+    return others.total() == 0 || isEnough(after(writes, sinceNanos), others);
+  }
+
+  private static boolean isEnough(RequestCounts.Count own, RequestCounts.Count others) {
     if (others.total() == 0) {
       return own.total() == 0; // without any traffic, the measures are those of the servers
     }
@@ -37,7 +85,7 @@ public final class ServedRequests implements RunListener {
     return served > 0 && served >= MIN_SHARE * (others.total() - others.failed());
   }
 
-  private RequestCounts.Count after(long nanos) {
+  private static RequestCounts.Count after(RequestCounts counts, long nanos) {
     return counts.between(nanos / SimTime.MILLISECOND + PERIOD_MILLIS, Long.MAX_VALUE);
   }
 }

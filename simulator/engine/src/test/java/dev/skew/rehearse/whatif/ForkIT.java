@@ -160,6 +160,37 @@ class ForkIT {
     assertThat(changeOfAttempts("chaos clear")).isEqualTo(Change.BETTER);
   }
 
+  @Test
+  void aBranchThatServesOnlyReadsHasNoBetterLagOrStaleness() throws ForkException {
+    RunComparison frozen = withLaggingReplica("chaos writes freeze");
+    RunComparison repaired = withLaggingReplica("chaos clear");
+
+    assertThat(frozen.canBeBetter()).isTrue();
+    assertThat(frozen.hasEnoughWrites()).isFalse();
+    assertThat(gains(frozen)).isEmpty();
+    assertThat(gains(repaired)).contains("replica-lag-max", "stale-reads");
+  }
+
+  private static RunComparison withLaggingReplica(String command) throws ForkException {
+    String scenario =
+        """
+        name: lag
+        duration: 30s
+        topology: { nodes: [{ role: mysql, count: 2 }] }
+        workloads: [{ name: orders, target: replicas, open: { rate: 20/s }, mix: { one: 1, write: 1 } }]
+        timeline: [{ at: 5s, fault: chaos replication stop --nodes mysql-1 }]
+        """;
+    RunRequest lagging = RunRequest.of(TestScenarios.read(scenario), 1);
+    return compare(Fork.of(lagging, seconds(6), List.of(at(6, command)), List.of()));
+  }
+
+  private static List<String> gains(RunComparison comparison) {
+    return comparison.measures().stream()
+        .filter(each -> each.change() == Change.BETTER)
+        .map(MeasureDifference::name)
+        .toList();
+  }
+
   private static Change changeOfAttempts(String command) throws ForkException {
     RunRequest failing = RunRequest.of(TestScenarios.read(FAILING_CALLS), 1);
     Fork fork = Fork.of(failing, seconds(6), List.of(at(6, command)), List.of());

@@ -1,6 +1,7 @@
 package dev.skew.serve.prometheus;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.alert.Rule;
@@ -9,8 +10,12 @@ import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.monitor.AlertTiming;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.ScrapeGap;
+import dev.skew.rehearse.monitor.ScrapedInputs;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Holds while an alert fires, or after it has stopped firing. Silences and routing make no
@@ -43,7 +48,23 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
     boolean isFiring = hasInstance(AlertState.FIRING);
     return whileFiring
         ? isFiring
-        : !isFiring && hasFired() && !isOfEarlierFault() && !mayFireAgain(nowNanos);
+        : !isFiring
+            && hasFired()
+            && !isOfEarlierFault()
+            && !mayFireAgain(nowNanos)
+            && !isHidden(nowNanos);
+  }
+
+  @Override
+  public List<AlertCondition> alerts() {
+    return List.of(this);
+  }
+
+  /** Present if it did not react to the faults, as with an inverted comparison. */
+  Optional<String> whyUnrelatedToFaults() {
+    return new AlertTiming(monitoring).standingAlerts().contains(name)
+        ? Optional.of(name + " was already active before the first fault")
+        : Optional.empty();
   }
 
   /** The alert may be yet to fire for the latest fault. */
@@ -54,8 +75,7 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
   /** An alert that ended with Prometheus is not resolved until new samples leave it inactive. */
   private boolean mayFireAgain(long nowNanos) {
     long endedMillis =
-        monitoring.episodes().stream()
-            .filter(each -> each.alertName().equals(name) && each.firedAtMillis().isPresent())
+        firings()
             .mapToLong(each -> each.endedAtMillis().orElse(Long.MAX_VALUE))
             .max()
             .orElseThrow();
@@ -69,9 +89,36 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
         || downtime.isDownWithin(Downtime.Server.PROMETHEUS, nowMillis - warmUpMillis, nowMillis);
   }
 
+  /**
+   * An instance that ended for lack of scrapes is not resolved until new ones leave it inactive.
+   */
+  private boolean isHidden(long nowNanos) {
+    ScrapedInputs inputs = new ScrapedInputs(monitoring, expressions(), nowNanos);
+    long reactionMillis = new AlertTiming(monitoring).reactionMillis(name);
+    boolean isPending = hasInstance(AlertState.PENDING);
+    for (AlertEpisode episode : firings().toList()) {
+      long endedMillis = episode.endedAtMillis().orElse(Long.MAX_VALUE);
+      for (ScrapeGap gap : inputs.gapsBehind(episode.labels())) {
+        long seenMillis = gap.untilMillis() + reactionMillis;
+        // An alert about the gap itself starts within it, and rightly ends after it.
+        long lastMillis =
+            episode.activeAtMillis() <= gap.fromMillis() ? seenMillis : gap.untilMillis();
+        boolean hasEndedIt = gap.fromMillis() <= endedMillis && endedMillis <= lastMillis;
+        if (hasEndedIt && (isPending || monitoring.millisAt(nowNanos) <= seenMillis)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
   private boolean hasFired() {
+    return firings().findAny().isPresent();
+  }
+
+  private Stream<AlertEpisode> firings() {
     return monitoring.episodes().stream()
-        .anyMatch(each -> each.alertName().equals(name) && each.firedAtMillis().isPresent());
+        .filter(each -> each.alertName().equals(name) && each.firedAtMillis().isPresent());
   }
 
   @Override
@@ -81,6 +128,9 @@ public record AlertCondition(Monitoring monitoring, String name, boolean whileFi
     }
     if (hasInstance(AlertState.PENDING)) {
       return name + " is pending";
+    }
+    if (!whileFiring && isHidden(nowNanos)) {
+      return name + " ended while a fault of the monitoring hid its series";
     }
     if (!whileFiring && hasFired()) {
       return name

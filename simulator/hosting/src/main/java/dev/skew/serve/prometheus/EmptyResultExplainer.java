@@ -158,7 +158,7 @@ record EmptyResultExplainer(Function<Expr, PromqlResult> evaluator) {
         || (result instanceof Matrix matrix && matrix.series().isEmpty());
   }
 
-  private static List<Labels> labels(PromqlResult result) {
+  static List<Labels> labels(PromqlResult result) {
     return result instanceof Vector vector
         ? vector.samples().stream().map(PromqlResult.Sample::labels).toList()
         : ((Matrix) result).series().stream().map(PromqlResult.Points::labels).toList();

@@ -7,8 +7,11 @@ import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlException;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.RunCoverage;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.CheckResult;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A condition on the monitoring of a run, which is evaluated at the run's current time. */
 public interface MonitoredCondition {
@@ -28,6 +31,9 @@ public interface MonitoredCondition {
   /** Why it is not true, for people; can be empty. */
   String explain(long nowNanos);
 
+  /** The alerts that it waits to fire or to resolve. */
+  List<AlertCondition> alerts();
+
   /** Judges a condition that is true by the rules of an expectation on the same series. */
   default CheckResult confirm(long nowNanos) {
     if (monitoring()
@@ -35,16 +41,27 @@ public interface MonitoredCondition {
         .isDown(Downtime.Server.PROMETHEUS, monitoring().millisAt(nowNanos))) {
       return CheckResult.notTested("not tested: Prometheus is stopped", "start it first");
     }
+    boolean needsEvidence = ModelFeature.EVIDENCE_FOR_RESULTS.isIn(monitoring().scenario().model());
+    Optional<CheckResult> standing =
+        alerts().stream()
+            .filter(alert -> needsEvidence && alert.whileFiring() && alert.isTrue(nowNanos))
+            .flatMap(alert -> alert.whyUnrelatedToFaults().stream())
+            .map(reason -> CheckResult.inconclusive(reason, "correct its rule, or wait earlier"))
+            .findFirst();
     return RuleCoverage.whyUntestable(coverage(nowNanos))
         .map(reason -> CheckResult.notTested("not tested: " + reason))
+        .or(() -> standing)
         .orElseGet(() -> CheckResult.of(true, 1, "the condition holds"));
   }
 
-  /** Names a selector that has never matched, beside others that have; empty if there is none. */
+  /** Why a confirmed condition may still mislead; empty if there is no reason. */
   default String doubt(long nowNanos) {
-    return coverage(nowNanos).stream()
-        .flatMap(each -> each.gaps().stream())
-        .map(gap -> "it holds, but a selector has never matched: " + gap.message())
+    return Stream.concat(
+            coverage(nowNanos).stream()
+                .flatMap(each -> each.gaps().stream())
+                .map(gap -> "a selector has never matched: " + gap.message()),
+            alerts().stream().flatMap(alert -> alert.whyUnrelatedToFaults().stream()))
+        .map(reason -> "it holds, but " + reason)
         .findFirst()
         .orElse("");
   }

@@ -10,7 +10,10 @@ import dev.skew.observe.promql.PromqlParseException;
 import dev.skew.observe.promql.PromqlResult;
 import dev.skew.observe.promql.ValueType;
 import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.monitor.Monitoring;
+import dev.skew.rehearse.monitor.ScrapedInputs;
+import dev.skew.rehearse.simulation.CheckResult;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -94,6 +97,25 @@ public final class QueryCondition implements MonitoredCondition {
   @Override
   public boolean isTrue(long nowNanos) {
     return !EmptyResultExplainer.isEmpty(evaluatorAt(nowNanos).apply(expression));
+  }
+
+  @Override
+  public List<AlertCondition> alerts() {
+    return alerts;
+  }
+
+  @Override
+  public CheckResult confirm(long nowNanos) {
+    CheckResult result = MonitoredCondition.super.confirm(nowNanos);
+    if (!result.holds()) {
+      return result;
+    }
+    ScrapedInputs inputs = new ScrapedInputs(monitoring, expressions(), nowNanos);
+    List<Labels> series = EmptyResultExplainer.labels(evaluatorAt(nowNanos).apply(expression));
+    return series.stream().allMatch(inputs::precedeLastFault)
+        ? CheckResult.inconclusive(
+            "it holds only by a scrape from before the latest fault", "wait longer")
+        : result;
   }
 
   @Override

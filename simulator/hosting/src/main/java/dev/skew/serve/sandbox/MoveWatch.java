@@ -54,7 +54,7 @@ final class MoveWatch {
       if (result.holds()) {
         return end(Outcome.CONDITION, condition.doubt(nowNanos));
       }
-      // The missing series can still appear, as before the first scrape.
+      // A later scrape can still confirm it.
       return isLast ? end(otherwise, result.describe()) : Optional.empty();
     }
     return isLast

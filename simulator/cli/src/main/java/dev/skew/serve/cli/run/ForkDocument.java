@@ -98,6 +98,9 @@ final class ForkDocument {
     }
     if (!comparison.canBeBetter()) {
       opening.result("           No measure counts as better: too few requests were served.");
+    } else if (!comparison.hasEnoughWrites()) {
+      opening.result(
+          "           No measure that needs writes counts as better: too few were served.");
     }
     if (!worse.isEmpty()) {
       opening.fix("Weigh what the branch makes worse: " + Listing.of(worse, MAX_NAMES) + ".");

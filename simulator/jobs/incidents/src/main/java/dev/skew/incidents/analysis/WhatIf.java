@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -218,7 +219,8 @@ public record WhatIf(
       warnings.add("The runs ended at different times, so their measures are not compared");
     }
 
-    boolean canBeBetter = second.served().canShowGainOver(first.served(), first.faultNanos());
+    Predicate<String> canBeBetter =
+        second.served().possibleGainsOver(first.served(), first.faultNanos());
     String verdict =
         isComparable ? verdict(incident, first, second, sooner) : "The runs cannot be compared.";
     return new WhatIf(

@@ -21,6 +21,7 @@ import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The impact of an action, measured by replaying the drill without it.
@@ -93,7 +94,8 @@ public record ActionImpact(
             new ActionImpact(
                 action,
                 medals(score.earned(), Score.of(monitor, other, reducedLog).earned()),
-                measures(report, other, served.canShowGainOver(servedWithout, action.atNanos()))));
+                measures(
+                    report, other, served.possibleGainsOver(servedWithout, action.atNanos()))));
       }
     }
     return impacts;
@@ -134,9 +136,10 @@ public record ActionImpact(
   }
 
   /** The action has helped if a measure is worse without it, which needs evidence. */
-  private static List<MeasureDifference> measures(Report with, Report without, boolean canHelp) {
-    return MeasureDifference.between(with, without, /* canBeBetter= */ true).stream()
-        .filter(each -> canHelp || each.change() != Change.WORSE)
+  private static List<MeasureDifference> measures(
+      Report with, Report without, Predicate<String> canHelp) {
+    return MeasureDifference.between(with, without, measure -> true).stream()
+        .filter(each -> canHelp.test(each.name()) || each.change() != Change.WORSE)
         .filter(MeasureDifference::isNotable)
         .filter(each -> each.change() != Change.OTHER)
         .sorted(Comparator.comparingDouble(MeasureDifference::relativeSize).reversed())
