@@ -41,14 +41,10 @@ final class ClientFaults {
           "the ID of the command or timeline entry");
 
   private static final Flag<String> WORKLOAD = Flag.name("name", "workload name (default: all)");
-  private static final Flag<Double> FACTOR =
-      Flag.number("factor", null, "timeout multiplier, at least 1");
   private static final Flag<Double> LOAD =
       Flag.number("factor", null, "multiplier of the scenario's request rate; 0 stops requests");
   private static final Flag<Front> OF =
       Flag.choice("of", Front.values(), Front.ALL, "target system");
-  private static final Flag<Scope> SCOPE =
-      Flag.choice("scope", Scope.values(), Scope.ALL, "writes to reject");
 
   static final List<FaultType<?>> ALL =
       List.of(
@@ -56,9 +52,7 @@ final class ClientFaults {
               .withoutNodes()
               .with(WORKLOAD, Fault.Workload::name)
               .with(LOAD, Fault.Workload::factor)
-              .make(
-                  "scale the client request rate",
-                  args -> new Fault.Workload(args.get(WORKLOAD), args.get(LOAD)))
+              .makeRecord("scale the client request rate")
               .phrase("multiply the request rate[ of {name}] by {factor}")
               .select(ClientFaults::allServers)
               .validate((fault, scope) -> checkWorkload(fault.name(), scope))
@@ -67,29 +61,29 @@ final class ClientFaults {
           FaultType.of("client", "timeout", ClientTimeout.class)
               .withoutNodes()
               .with(WORKLOAD, ClientTimeout::workload)
-              .with(FACTOR, ClientTimeout::factor)
-              .make(
-                  "increase client timeouts",
-                  args -> new ClientTimeout(args.get(WORKLOAD), args.get(FACTOR)))
+              .with(
+                  Flag.number("factor", null, "timeout multiplier, at least 1"),
+                  ClientTimeout::factor)
+              .makeRecord("increase client timeouts")
               .phrase("multiply the client timeouts[ of {name}] by {factor}")
               .select(ClientFaults::allServers)
               .validate((fault, scope) -> checkWorkload(fault.workload(), scope))
               .reconcile(ActiveFault::updateMitigations),
           FaultType.of("node", "cordon", Cordon.class)
-              .make("remove nodes from all load balancers", args -> new Cordon())
+              .makeRecord("remove nodes from all load balancers")
               .reconcile(ClientFaults::updateCordons),
           FaultType.of("node", "uncordon", Uncordon.class)
               .atOnce()
-              .make("return nodes to the load balancers", args -> new Uncordon())
+              .makeRecord("return nodes to the load balancers")
               .apply(ClientFaults::uncordon),
           FaultType.of("writes", "freeze", FreezeWrites.class)
               .withoutNodes()
               .atOnce()
               .with(OF, FreezeWrites::of)
-              .with(SCOPE, FreezeWrites::scope)
-              .make(
-                  "reject client writes before they reach a server",
-                  args -> new FreezeWrites(args.get(OF), args.get(SCOPE)))
+              .with(
+                  Flag.choice("scope", Scope.values(), Scope.ALL, "writes to reject"),
+                  FreezeWrites::scope)
+              .makeRecord("reject client writes before they reach a server")
               .phrase("reject[ {scope}] client writes[ to the {of} tier]")
               .naming((freeze, scope) -> freeze.of().role())
               .requiring((action, nodes, choices) -> lacksServers(choices.scope(), action.of()))
@@ -99,7 +93,7 @@ final class ClientFaults {
               .withoutNodes()
               .atOnce()
               .with(OF, ResumeWrites::of)
-              .make("accept client writes again", args -> new ResumeWrites(args.get(OF)))
+              .makeRecord("accept client writes again")
               .phrase("accept client writes[ to the {of} tier] again")
               .requiring((action, nodes, choices) -> lacksServers(choices.scope(), action.of()))
               .refuse(active -> refuse(active, active.fault().of(), null))
@@ -107,7 +101,7 @@ final class ClientFaults {
           FaultType.of("", "clear", Fault.Clear.class)
               .withoutNodes()
               .atOnce()
-              .make("clear all active faults", args -> new Fault.Clear())
+              .makeRecord("clear all active faults")
               .select(ClientFaults::allServers)
               .apply(clear -> clear.active(Fault.class).forEach(ActiveFault::end)),
           // The nemesis applies this command, because it also affects steps that have not started.
@@ -115,7 +109,7 @@ final class ClientFaults {
               .withoutNodes()
               .atOnce()
               .with(ID, EndFault::id)
-              .make("end one fault by its ID", args -> new EndFault(args.get(ID)))
+              .makeRecord("end one fault by its ID")
               .phrase("end the fault {id}"));
 
   private ClientFaults() {}

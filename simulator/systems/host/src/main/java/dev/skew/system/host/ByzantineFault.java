@@ -33,7 +33,6 @@ final class ByzantineFault {
   private static final Flag<Double> PROBABILITY =
       Flag.probability(
           "probability", null, "probability per eligible response, such as 10% or 0.1");
-  private static final Flag<Set<Untruth>> BEHAVIORS = flag();
 
   static final FaultType<Lie> TYPE =
       FaultType.of("node", "lie", Lie.class)
@@ -41,10 +40,8 @@ final class ByzantineFault {
               NodeSelector.of(new Count(1)),
               "target store nodes, or consensus members with --what vote")
           .with(PROBABILITY, Lie::probability)
-          .with(BEHAVIORS, Lie::what)
-          .make(
-              "make nodes send false responses to peers (Byzantine fault)",
-              args -> new Lie(args.get(PROBABILITY), args.get(BEHAVIORS)))
+          .with(flag(), Lie::what)
+          .makeRecord("make nodes send false responses to peers (Byzantine fault)")
           .phrase("send false responses to peers, {probability} of the time[, of the kind {what}]")
           .select(ByzantineFault::select)
           .reconcile(ByzantineFault::reconcile);

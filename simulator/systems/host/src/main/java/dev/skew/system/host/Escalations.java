@@ -36,8 +36,6 @@ final class Escalations {
   /** An active fault that the team could fix. */
   private record Candidate(ActiveFault<Fault> active, Defect defect, List<NodeId> nodes) {}
 
-  private static final Flag<Team> TEAM =
-      Flag.choice("team", Team.values(), null, "team that receives the ticket");
   private static final Flag<String> EVIDENCE =
       new Flag<>(
           "evidence",
@@ -53,12 +51,12 @@ final class Escalations {
   static final FaultType<Escalate> TYPE =
       FaultType.of("", "escalate", Escalate.class)
           .atOnce()
-          .with(TEAM, Escalate::team)
+          .with(
+              Flag.choice("team", Team.values(), null, "team that receives the ticket"),
+              Escalate::team)
           .with(EVIDENCE, Escalate::evidence)
           .with(SERVICE, Escalate::service)
-          .make(
-              "ask another team to fix what the on-call engineer cannot",
-              args -> new Escalate(args.get(TEAM), args.get(EVIDENCE), args.get(SERVICE)))
+          .makeRecord("ask another team to fix what the on-call engineer cannot")
           .phrase(
               "ask the {team} team for a repair[ of {service}]"
                   + "[, with the evidence {evidence}]")

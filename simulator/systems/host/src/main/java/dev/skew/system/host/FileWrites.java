@@ -27,9 +27,7 @@ final class FileWrites {
           .atOnce()
           .with(PATH, WriteFile::path)
           .with(TEXT, WriteFile::text)
-          .make(
-              "replace a configuration file, which the server reads at its next start",
-              args -> new WriteFile(args.get(PATH), args.get(TEXT)))
+          .makeRecord("replace a configuration file, which the server reads at its next start")
           .phrase("replace {path}[ with {text}]")
           .refuse(FileWrites::refuse)
           .referringTo(WriteFile::path, HostReason.NO_CONFIG_FILE)

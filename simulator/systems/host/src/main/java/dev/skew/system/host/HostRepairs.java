@@ -33,9 +33,7 @@ final class HostRepairs {
               FaultType.on(MACHINE, "host", "stop", Stop.class)
                   .atOnce()
                   .with(PROCESS, Stop::process)
-                  .make(
-                      "stop a process other than the server; its files remain",
-                      args -> new Stop(args.get(PROCESS)))
+                  .makeRecord("stop a process other than the server; its files remain")
                   .phrase("stop the process {process}"),
               (stop, host) -> process(host, stop.process()).map(each -> () -> host.stop(each)),
               Stop::process,
@@ -44,9 +42,7 @@ final class HostRepairs {
               FaultType.on(MACHINE, "host", "restart", Restart.class)
                   .atOnce()
                   .with(PROCESS, Restart::process)
-                  .make(
-                      "restart a process other than the server; its fault continues",
-                      args -> new Restart(args.get(PROCESS)))
+                  .makeRecord("restart a process other than the server; its fault continues")
                   .phrase("restart the process {process}"),
               (restart, host) ->
                   process(host, restart.process()).map(each -> () -> host.restart(each)),
@@ -56,9 +52,7 @@ final class HostRepairs {
               FaultType.on(MACHINE, "host", "remove", Remove.class)
                   .atOnce()
                   .with(PATH, Remove::path)
-                  .make(
-                      "delete files; an open file keeps its space",
-                      args -> new Remove(args.get(PATH)))
+                  .makeRecord("delete files; an open file keeps its space")
                   .phrase("delete {path}"),
               (remove, host) -> clearing(host, remove.path(), /* isDeleted= */ true),
               Remove::path,
@@ -67,14 +61,14 @@ final class HostRepairs {
               FaultType.on(MACHINE, "host", "truncate", Truncate.class)
                   .atOnce()
                   .with(PATH, Truncate::path)
-                  .make("empty a log file", args -> new Truncate(args.get(PATH)))
+                  .makeRecord("empty a log file")
                   .phrase("empty {path}"),
               (truncate, host) -> clearing(host, truncate.path(), /* isDeleted= */ false),
               Truncate::path,
               HostReason.NO_SUCH_FILE),
           FaultType.on(MACHINE, "host", "free-disk", FreeDisk.class)
               .atOnce()
-              .make("delete the file that a full-disk fault has left", args -> new FreeDisk())
+              .makeRecord("delete the file that a full-disk fault has left")
               .repairing((action, fault) -> false) // it needs no diagnosis
               .refuse(NodeFaults::refuseClients)
               .apply(active -> active.nodes().forEach(node -> NodeFaults.freeDisk(active, node))));

@@ -20,22 +20,20 @@ import java.util.function.Supplier;
 
 /** The commands that {@code systemctl disable}, its relatives and {@code sysctl -w} record. */
 final class HostSettingActions {
-  private static final Flag<String> UNIT = Flag.name("unit", "name of the unit").withDefault(null);
   private static final Flag<UnitAct.Install> CHANGE =
       Flag.choice("change", UnitAct.Install.values(), null, "as the command of systemctl");
   private static final Flag<HostAction.Limit> LIMIT =
       Flag.choice("limit", HostAction.Limit.values(), null, "tracked connections or open files");
-  private static final Flag<Integer> TO = Flag.count("to", null, "new value");
 
   static final List<FaultType<?>> ALL =
       List.of(
           FaultType.on(MACHINE, "host", "unit-file", HostAction.ChangeUnitFile.class)
               .atOnce()
-              .with(UNIT, HostAction.ChangeUnitFile::unit)
+              .with(
+                  Flag.name("unit", "name of the unit").withDefault(null),
+                  HostAction.ChangeUnitFile::unit)
               .with(CHANGE, HostAction.ChangeUnitFile::change)
-              .make(
-                  "set whether a unit starts at boot, or can start at all",
-                  args -> new HostAction.ChangeUnitFile(args.get(UNIT), args.get(CHANGE)))
+              .makeRecord("set whether a unit starts at boot, or can start at all")
               .phrase("{change} the unit[ {unit}]")
               .refuse(active -> UnitActions.refuse(active).or(() -> refuseUnknown(active)))
               .referringTo(HostAction.ChangeUnitFile::unit, HostReason.NO_SUCH_UNIT)
@@ -43,10 +41,8 @@ final class HostSettingActions {
           FaultType.on(MACHINE, "host", "set-limit", HostAction.SetLimit.class)
               .atOnce()
               .with(LIMIT, HostAction.SetLimit::limit)
-              .with(TO, HostAction.SetLimit::value)
-              .make(
-                  "change a limit of the kernel until the next boot",
-                  args -> new HostAction.SetLimit(args.get(LIMIT), args.get(TO)))
+              .with(Flag.count("to", null, "new value"), HostAction.SetLimit::value)
+              .makeRecord("change a limit of the kernel until the next boot")
               .phrase("set the kernel's limit on {limit} to {to}")
               .refuse(UnitActions::refuse)
               .apply(active -> active.nodes().forEach(node -> setLimit(active, node))));

@@ -19,30 +19,23 @@ import java.util.Optional;
 /** The faults that stop a part of the monitoring system. */
 final class MonitoringFaults {
 
-  private static final Flag<Downtime.Server> SERVER =
-      Flag.choice("server", Downtime.Server.values(), null, "the server to stop");
-  private static final Flag<String> JOB =
-      Flag.name("job", "default name of the scrape job, such as node (default: all)");
-  private static final Flag<String> SERVICE =
-      Flag.name("service", "service whose targets are affected (default: all)");
-  private static final Flag<String> ZONE =
-      Flag.name("zone", "region whose targets are affected (default: all)");
-  private static final Flag<Boolean> OTHER_ZONES =
-      Flag.toggle("other-zones", "affect every region except that of --zone");
-
   static final List<FaultType<?>> ALL =
       List.of(
           FaultType.of("scrape", "fail", FailedScrapes.class)
               .withoutNodes()
-              .with(JOB, FailedScrapes::job)
-              .with(SERVICE, FailedScrapes::service)
-              .with(ZONE, FailedScrapes::zone)
-              .with(OTHER_ZONES, FailedScrapes::isInverted)
-              .make(
-                  "make scrapes fail, as when an exporter is down",
-                  args ->
-                      new FailedScrapes(
-                          args.get(JOB), args.get(SERVICE), args.get(ZONE), args.get(OTHER_ZONES)))
+              .with(
+                  Flag.name("job", "default name of the scrape job, such as node (default: all)"),
+                  FailedScrapes::job)
+              .with(
+                  Flag.name("service", "service whose targets are affected (default: all)"),
+                  FailedScrapes::service)
+              .with(
+                  Flag.name("zone", "region whose targets are affected (default: all)"),
+                  FailedScrapes::zone)
+              .with(
+                  Flag.toggle("other-zones", "affect every region except that of --zone"),
+                  FailedScrapes::isInverted)
+              .makeRecord("make scrapes fail, as when an exporter is down")
               .phrase("make scrapes fail[ for the job {job}][ for {service}][ in {zone}]")
               .phraseIf(
                   "--other-zones",
@@ -54,10 +47,10 @@ final class MonitoringFaults {
               .naming((fault, scope) -> fault.service()),
           FaultType.of("monitoring", "stop", MonitoringStop.class)
               .withoutNodes()
-              .with(SERVER, MonitoringStop::server)
-              .make(
-                  "stop all replicas of Prometheus or Alertmanager",
-                  args -> new MonitoringStop(args.get(SERVER)))
+              .with(
+                  Flag.choice("server", Downtime.Server.values(), null, "the server to stop"),
+                  MonitoringStop::server)
+              .makeRecord("stop all replicas of Prometheus or Alertmanager")
               .phrase("stop all replicas of {server}"));
 
   private MonitoringFaults() {}

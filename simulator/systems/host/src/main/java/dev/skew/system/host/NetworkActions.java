@@ -35,8 +35,6 @@ final class NetworkActions {
 
   private static final Flag<Firewall.Chain> CHAIN =
       Flag.choice("chain", Firewall.Chain.values(), null, "chain of the rule");
-  private static final Flag<Chains> CHAINS =
-      Flag.choice("chain", Chains.values(), Chains.ALL, "chain to flush");
   private static final Flag<String> SOURCE =
       Flag.name("source", "node that sends the packet (default: any)");
   private static final Flag<String> DESTINATION =
@@ -50,7 +48,6 @@ final class NetworkActions {
       Flag.count("position", 0, "rule number to insert at; 0 appends");
   private static final Flag<Ports> SOURCE_PORTS = ports("sport", "source");
   private static final Flag<Ports> DESTINATION_PORTS = ports("dport", "destination");
-  private static final Flag<Integer> NUMBER = Flag.count("rule", null, "rule number, from 1");
 
   static final List<FaultType<?>> ALL =
       List.of(
@@ -87,25 +84,25 @@ final class NetworkActions {
           FaultType.on(NETWORK, "firewall", "delete", DeleteRule.class)
               .atOnce()
               .with(CHAIN, DeleteRule::chain)
-              .with(NUMBER, DeleteRule::number)
-              .make(
-                  "delete a firewall rule",
-                  args -> new DeleteRule(args.get(CHAIN), args.get(NUMBER)))
+              .with(Flag.count("rule", null, "rule number, from 1"), DeleteRule::number)
+              .makeRecord("delete a firewall rule")
               .phrase("delete rule {rule} of the firewall's {chain} chain")
               .refuse(NetworkActions::refuseMissingRule)
               .apply(NetworkActions::delete)
               .repairing((action, fault) -> isIn(Cause.FIREWALL, fault)),
           FaultType.on(NETWORK, "firewall", "flush", Flush.class)
               .atOnce()
-              .with(CHAINS, Flush::chains)
-              .make("delete all firewall rules", args -> new Flush(args.get(CHAINS)))
+              .with(
+                  Flag.choice("chain", Chains.values(), Chains.ALL, "chain to flush"),
+                  Flush::chains)
+              .makeRecord("delete all firewall rules")
               .phrase("delete all firewall rules[ of the {chain} chain]")
               .refuse(NodeFaults::refuseClients)
               .apply(NetworkActions::flush)
               .repairing((action, fault) -> isIn(Cause.FIREWALL, fault)),
           FaultType.on(NETWORK, "qdisc", "delete", DeleteQdisc.class)
               .atOnce()
-              .make("delete the netem qdisc", args -> new DeleteQdisc())
+              .makeRecord("delete the netem qdisc")
               .refuse(NodeFaults::refuseClients)
               .apply(
                   active ->

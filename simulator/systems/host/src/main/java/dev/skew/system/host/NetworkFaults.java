@@ -182,7 +182,7 @@ final class NetworkFaults {
           FaultType.on(NETWORK, "network", "heal", Heal.class)
               .onAllNodes()
               .atOnce()
-              .make("clear the network faults on nodes", args -> new Heal())
+              .makeRecord("clear the network faults on nodes")
               .apply(NetworkFaults::heal));
 
   private NetworkFaults() {}

@@ -29,23 +29,20 @@ final class NicFaults {
     }
   }
 
-  private static final Flag<Double> PROBABILITY =
-      Flag.probability("probability", 0.05, "share of frames that are lost");
-
   static final List<FaultType<?>> ALL =
       List.of(
           FaultType.on(MACHINE, "host", "nic-errors", Errors.class)
-              .with(PROBABILITY, Errors::probability)
-              .make(
-                  "lose frames in both directions, counted as interface errors",
-                  args -> new Errors(args.get(PROBABILITY)))
+              .with(
+                  Flag.probability("probability", 0.05, "share of frames that are lost"),
+                  Errors::probability)
+              .makeRecord("lose frames in both directions, counted as interface errors")
               .phrase("lose {probability} of the frames at the network interface")
               .refuse(NodeFaults::refuseClients)
               .apply(NicFaults::apply)
               .undo(NicFaults::updateCounting),
           FaultType.on(MACHINE, "host", "reset-nic", ResetNic.class)
               .atOnce()
-              .make("reset the network interface, which ends its errors", args -> new ResetNic())
+              .makeRecord("reset the network interface, which ends its errors")
               .refuse(NodeFaults::refuseClients)
               .apply(NicFaults::reset));
 

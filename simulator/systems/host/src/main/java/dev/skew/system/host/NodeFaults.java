@@ -35,10 +35,6 @@ final class NodeFaults {
           NodeFault.CrashKind.values(),
           NodeFault.CrashKind.POWER,
           "data left on disk: all writes, synced writes only, or a torn last record");
-  private static final Flag<Duration> DOWN =
-      Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart");
-  private static final Flag<Double> SLOWDOWN =
-      Flag.number("factor", null, "processing time multiplier");
   private static final Flag<NodeFault.DiskTrouble> FAILURE_MODE =
       Flag.choice(
           "fault",
@@ -52,9 +48,7 @@ final class NodeFaults {
       List.of(
           FaultType.of("node", "crash", Crash.class)
               .with(CRASH_KIND, Crash::kind)
-              .make(
-                  "crash nodes; they restart when the fault ends",
-                  args -> new Crash(args.get(CRASH_KIND)))
+              .makeRecord("crash nodes; they restart when the fault ends")
               .phrase("cut the power")
               .phraseIf("--kind kill", "kill the server process")
               .phraseIf("--kind torn", "cut the power in the middle of a write")
@@ -65,21 +59,23 @@ final class NodeFaults {
               .search(SearchEntry.perRole("crash", "--kind kill", "--kind power", "--kind torn")),
           FaultType.of("node", "restart", Restart.class)
               .atOnce()
-              .with(DOWN, Restart::down)
-              .make("restart nodes", args -> new Restart(args.get(DOWN)))
+              .with(
+                  Flag.duration("down", Duration.ofSeconds(1), "downtime before the restart"),
+                  Restart::down)
+              .makeRecord("restart nodes")
               .phrase("restart the machine, with {down} of downtime")
               .refuse(NodeFaults::refuseClients)
               .apply(NodeFaults::restart)
               .undo(NodeFaults::restartAfterFault),
           FaultType.of("node", "pause", Pause.class)
-              .make("pause nodes (SIGSTOP)", args -> new Pause())
+              .makeRecord("pause nodes (SIGSTOP)")
               .refuse(NodeFaults::refuseClients)
               .apply(active -> active.nodes().forEach(active.targets()::pause))
               .undo(NodeFaults::resume)
               .search(SearchEntry.perRole("pause", "")),
           FaultType.of("node", "slow", Slow.class)
-              .with(SLOWDOWN, Slow::factor)
-              .make("slow down CPUs", args -> new Slow(args.get(SLOWDOWN)))
+              .with(Flag.number("factor", null, "processing time multiplier"), Slow::factor)
+              .makeRecord("slow down CPUs")
               .phrase("make the CPUs {factor} times slower")
               .select(NeededEffect::machines)
               .refuse(NodeFaults::refuseClients)
@@ -94,9 +90,7 @@ final class NodeFaults {
           FaultType.of("node", "disk", Disk.class)
               .with(FAILURE_MODE, Disk::trouble)
               .with(SYNC_LATENCY, Disk::latency)
-              .make(
-                  "inject a disk fault",
-                  args -> new Disk(args.get(FAILURE_MODE), args.get(SYNC_LATENCY)))
+              .makeRecord("inject a disk fault")
               .phrase("make the disk {fault}")
               .phraseIf("--fault slow", "slow down each sync of the disk by {latency}")
               .phraseIf("--fault full", "fill the disk")

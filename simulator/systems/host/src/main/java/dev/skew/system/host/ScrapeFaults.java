@@ -22,20 +22,18 @@ final class ScrapeFaults {
 
   private static final Flag<String> JOB =
       Flag.name("job", "default name of the scrape job, such as node or service (default: all)");
-  private static final Flag<String> NODE =
-      Flag.name("node", "node whose targets are affected (default: all)");
-  private static final Flag<Boolean> KEEP_TARGETS =
-      Flag.toggle("keep-targets", "the targets stay up, but answer without metrics");
 
   static final FaultType<LostTelemetry> DROP =
       FaultType.of("scrape", "drop", LostTelemetry.class)
           .withoutNodes()
           .with(JOB, LostTelemetry::job)
-          .with(NODE, LostTelemetry::node)
-          .with(KEEP_TARGETS, LostTelemetry::keepsTargets)
-          .make(
-              "remove targets from service discovery, so that their series disappear",
-              args -> new LostTelemetry(args.get(JOB), args.get(NODE), args.get(KEEP_TARGETS)))
+          .with(
+              Flag.name("node", "node whose targets are affected (default: all)"),
+              LostTelemetry::node)
+          .with(
+              Flag.toggle("keep-targets", "the targets stay up, but answer without metrics"),
+              LostTelemetry::keepsTargets)
+          .makeRecord("remove targets from service discovery, so that their series disappear")
           .phrase("drop the scrape targets[ of the job {job}][ on {node}]")
           .phraseIf(
               "--keep-targets",
@@ -48,16 +46,12 @@ final class ScrapeFaults {
   static final FaultType<ScrapeQuirk.Duplicate> DUPLICATE =
       FaultType.of("scrape", "duplicate", ScrapeQuirk.Duplicate.class)
           .withoutNodes()
-          .make(
-              "scrape a second kube-state-metrics, which exports the same objects",
-              args -> new ScrapeQuirk.Duplicate());
+          .makeRecord("scrape a second kube-state-metrics, which exports the same objects");
 
   static final FaultType<ScrapeQuirk.Linger> LINGER =
       FaultType.of("scrape", "linger", ScrapeQuirk.Linger.class)
           .withoutNodes()
-          .make(
-              "keep ended series that have their own timestamps visible for five minutes",
-              args -> new ScrapeQuirk.Linger())
+          .makeRecord("keep ended series that have their own timestamps visible for five minutes")
           .validate((fault, scope) -> NeededEffect.checkOwnTimestamps(scope));
 
   private ScrapeFaults() {}

@@ -84,7 +84,7 @@ final class SilenceCommands {
               .withoutNodes()
               .atOnce()
               .with(ID, Expire::id)
-              .make("end a silence", args -> new Expire(args.get(ID)))
+              .makeRecord("end a silence")
               .phrase("expire the silence {id}")
               .validate((action, scope) -> needsModel(scope))
               .refuse(SilenceCommands::needsSilence)

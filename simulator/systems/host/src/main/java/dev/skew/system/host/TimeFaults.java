@@ -30,10 +30,6 @@ import java.util.function.Consumer;
 /** The {@code chaos time} commands. */
 final class TimeFaults {
 
-  private static final Flag<Double> DRIFT =
-      Flag.rate("rate", "drift rate, such as +50ms/min or 200ppm");
-  private static final Flag<Duration> STEP =
-      Flag.signedDuration("by", null, "step size, such as +30s or -5m");
   private static final Flag<TimeFault.LeapMode> LEAP_MODE =
       Flag.choice(
           "mode", TimeFault.LeapMode.values(), TimeFault.LeapMode.REPEAT, "leap second handling");
@@ -52,8 +48,8 @@ final class TimeFaults {
   static final List<FaultType<?>> ALL =
       List.of(
           FaultType.on(CLOCK, "time", "drift", Drift.class)
-              .with(DRIFT, Drift::ppm)
-              .make("make clocks run fast or slow", args -> new Drift(args.get(DRIFT)))
+              .with(Flag.rate("rate", "drift rate, such as +50ms/min or 200ppm"), Drift::ppm)
+              .makeRecord("make clocks run fast or slow")
               .phrase("make the clock drift by {rate}")
               .select(NeededEffect::clocks)
               .reconcile(TimeFaults::drift)
@@ -66,10 +62,8 @@ final class TimeFaults {
                       "--rate -500000ppm")),
           FaultType.on(CLOCK, "time", "jump", Jump.class)
               .active(Verb.Lifetime.IF_TIMED)
-              .with(STEP, Jump::by)
-              .make(
-                  "step clocks; with --duration, step them back afterward",
-                  args -> new Jump(args.get(STEP)))
+              .with(Flag.signedDuration("by", null, "step size, such as +30s or -5m"), Jump::by)
+              .makeRecord("step clocks; with --duration, step them back afterward")
               .phrase("step the clock by {by}")
               .select(NeededEffect::clocks)
               .apply(active -> jump(active, active.fault().by()))
@@ -78,7 +72,7 @@ final class TimeFaults {
           FaultType.on(CLOCK, "time", "leap", Leap.class)
               .atOnce()
               .with(LEAP_MODE, Leap::mode)
-              .make("insert a leap second", args -> new Leap(args.get(LEAP_MODE)))
+              .makeRecord("insert a leap second")
               .phrase("insert a leap second[, in {mode} mode]")
               .select(NeededEffect::clocks)
               .apply(TimeFaults::leap),
@@ -86,9 +80,7 @@ final class TimeFaults {
               .with(NTP_STATE, Ntp::state)
               .with(NTP_ERROR, Ntp::error)
               .with(NTP_SOURCE, Ntp::source)
-              .make(
-                  "control the NTP daemon",
-                  args -> new Ntp(args.get(NTP_STATE), args.get(NTP_ERROR), args.get(NTP_SOURCE)))
+              .makeRecord("control the NTP daemon")
               .phraseIf("--state off", "stop the NTP daemon")
               .phraseIf("--state on", "start the NTP daemon")
               .phraseIf("--state sync", "step the clock to the time of its NTP server[ {source}]")
@@ -108,15 +100,13 @@ final class TimeFaults {
           TimeSourceFaults.CONFIGURE,
           FaultType.on(CLOCK, "time", "restart", TimeAct.Restart.class)
               .atOnce()
-              .make("restart a running time daemon", args -> new TimeAct.Restart())
+              .makeRecord("restart a running time daemon")
               .requiring((action, nodes, choices) -> lacksDaemon(choices.scope(), nodes, false))
               .refuse(active -> refuseDaemon(active, /* needsChrony= */ false))
               .apply(active -> forEachDaemon(active, TimeDaemon::restart)),
           FaultType.on(CLOCK, "time", "makestep", TimeAct.MakeStep.class)
               .atOnce()
-              .make(
-                  "make chronyd step by the offset that it is slewing",
-                  args -> new TimeAct.MakeStep())
+              .makeRecord("make chronyd step by the offset that it is slewing")
               .requiring((action, nodes, choices) -> lacksDaemon(choices.scope(), nodes, true))
               .refuse(active -> refuseDaemon(active, /* needsChrony= */ true))
               .apply(active -> forEachDaemon(active, TimeDaemon::makeStep)));

@@ -35,25 +35,21 @@ import org.jspecify.annotations.Nullable;
 final class TimeSourceFaults {
 
   private static final Flag<String> NAME = host("name", null, "name of the NTP server");
-  private static final Flag<State> STATE =
-      Flag.choice("state", State.values(), null, "serve a wrong time, or stop answering");
   private static final Flag<Duration> ERROR =
       Flag.signedDuration("error", Duration.ZERO, "offset of the server, with --state wrong");
   private static final Flag<Boolean> TEMPORARY =
       Flag.toggle("temporary", "change only the running daemon; a restart undoes it");
-  private static final Flag<Boolean> NO_BURST =
-      Flag.toggle("no-burst", "chronyd takes its first samples at the poll interval");
   private static final String NODES_HELP = "target nodes (default: all, including clients)";
 
   static final FaultType<TimeSourceFault> FAIL =
       FaultType.on(CLOCK, "time", "source", TimeSourceFault.class)
           .withoutNodes()
           .with(NAME, TimeSourceFault::name)
-          .with(STATE, TimeSourceFault::state)
+          .with(
+              Flag.choice("state", State.values(), null, "serve a wrong time, or stop answering"),
+              TimeSourceFault::state)
           .with(ERROR, TimeSourceFault::error)
-          .make(
-              "make an NTP server wrong or unreachable for all nodes",
-              args -> new TimeSourceFault(args.get(NAME), args.get(STATE), args.get(ERROR)))
+          .makeRecord("make an NTP server wrong or unreachable for all nodes")
           .phrase("make the time server {name} {state}[ by {error}]")
           .select((fault, selector, choices) -> serversUsing(fault.name(), choices.scope()))
           .validate(
@@ -68,10 +64,10 @@ final class TimeSourceFaults {
           .atOnce()
           .with(NAME, AddSource::name)
           .with(TEMPORARY, AddSource::isTemporary)
-          .with(NO_BURST, AddSource::skipsBurst)
-          .make(
-              "make nodes poll another NTP server",
-              args -> new AddSource(args.get(NAME), args.get(TEMPORARY), args.get(NO_BURST)))
+          .with(
+              Flag.toggle("no-burst", "chronyd takes its first samples at the poll interval"),
+              AddSource::skipsBurst)
+          .makeRecord("make nodes poll another NTP server")
           .phrase(
               "start polling the time server {name}[{temporary}, until the next restart]"
                   + "[{no-burst}, without a burst]")
@@ -86,9 +82,7 @@ final class TimeSourceFaults {
           .atOnce()
           .with(NAME, RemoveSource::name)
           .with(TEMPORARY, RemoveSource::isTemporary)
-          .make(
-              "make nodes stop polling an NTP server",
-              args -> new RemoveSource(args.get(NAME), args.get(TEMPORARY)))
+          .makeRecord("make nodes stop polling an NTP server")
           .phrase("stop polling the time server {name}[{temporary}, until the next restart]")
           .select((action, selector, choices) -> withClients(selector, choices))
           .refuse(TimeSourceFaults::refuseRemove)
@@ -111,9 +105,7 @@ final class TimeSourceFaults {
       FaultType.on(CLOCK, "time", "configure", TimeAct.Configure.class)
           .atOnce()
           .with(SERVERS, TimeAct.Configure::servers)
-          .make(
-              "set the NTP servers that the daemon uses after its next restart",
-              args -> new TimeAct.Configure(args.get(SERVERS)))
+          .makeRecord("set the NTP servers that the daemon uses after its next restart")
           .phrase("configure the time servers {servers}")
           .refuse(TimeSourceFaults::refuseConfigure)
           .apply(TimeSourceFaults::configure);

@@ -36,36 +36,36 @@ final class UnitActions {
       List.of(
           FaultType.of("unit", "start", UnitAct.Start.class)
               .atOnce()
-              .make("start the server on a running machine", args -> new UnitAct.Start())
+              .makeRecord("start the server on a running machine")
               .refuse(UnitActions::refuseStart)
               .apply(active -> active.nodes().forEach(node -> start(active, node))),
           FaultType.of("unit", "stop", UnitAct.Stop.class)
-              .make("stop the server until it is started", args -> new UnitAct.Stop())
+              .makeRecord("stop the server until it is started")
               .refuse(UnitActions::refuse)
               .apply(active -> active.nodes().forEach(node -> terminate(active, node, STAY_DOWN)))
               .undo(NodeFaults::restartAfterFault),
           FaultType.of("unit", "restart", UnitAct.Restart.class)
               .atOnce()
-              .make("restart the server on a running machine", args -> new UnitAct.Restart())
+              .makeRecord("restart the server on a running machine")
               .refuse(UnitActions::refuseStart)
               .apply(active -> active.nodes().forEach(node -> restart(active, node))),
           FaultType.of("unit", "kill", UnitAct.Kill.class)
               .atOnce()
               .with(SIGNAL, UnitAct.Kill::signal)
-              .make("send a signal to the server", args -> new UnitAct.Kill(args.get(SIGNAL)))
+              .makeRecord("send a signal to the server")
               .phrase("send the signal {signal} to the server")
               .refuse(active -> refuse(active).or(() -> refuseStopped(active)))
               .apply(active -> active.nodes().forEach(node -> signal(active, node))),
           FaultType.of("unit", "reset-failed", UnitAct.ResetFailed.class)
               .atOnce()
-              .make("mark a failed server as inactive", args -> new UnitAct.ResetFailed())
+              .makeRecord("mark a failed server as inactive")
               .refuse(UnitActions::refuse)
               .apply(
                   active ->
                       active.nodes().forEach(node -> server(active, node).unit().resetFailed())),
           FaultType.on(MACHINE, "host", "reboot", UnitAct.Reboot.class)
               .atOnce()
-              .make("reboot a running machine, which takes 45s", args -> new UnitAct.Reboot())
+              .makeRecord("reboot a running machine, which takes 45s")
               .refuse(UnitActions::refuse)
               .apply(UnitActions::reboot)
               .undo(NodeFaults::restartAfterFault));

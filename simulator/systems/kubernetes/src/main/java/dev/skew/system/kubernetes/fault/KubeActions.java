@@ -65,7 +65,6 @@ public final class KubeActions {
           text -> text,
           "",
           "the namespace, if it is not that of the scenario");
-  private static final Flag<Object> MANIFEST = data("manifest", "the object, in JSON or YAML");
   private static final Flag<Object> PATCH = data("patch", "the change, in JSON or YAML");
   private static final Flag<PatchType> TYPE =
       Flag.choice("type", PatchType.values(), PatchType.STRATEGIC, "the type of the patch");
@@ -91,11 +90,9 @@ public final class KubeActions {
             FaultType.of("kube", "apply", Apply.class)
                 .withoutNodes()
                 .atOnce()
-                .with(MANIFEST, Apply::configuration)
+                .with(data("manifest", "the object, in JSON or YAML"), Apply::configuration)
                 .with(NAMESPACE, Apply::namespace)
-                .make(
-                    "create or update an object, as kubectl apply does",
-                    args -> new Apply(args.get(MANIFEST), args.get(NAMESPACE)))),
+                .makeRecord("create or update an object, as kubectl apply does")),
         declare(
             on("patch", Patch.class)
                 .with(TYPE, Patch::type)

@@ -148,8 +148,6 @@ public final class KubeFaults {
       Flag.duration("after", Duration.ofSeconds(30), "how long the container runs before a kill");
   private static final Flag<Boolean> OOM = Flag.toggle("oom", "give the reason OOMKilled");
   private static final Flag<Boolean> ONCE = Flag.toggle("once", "end after the first kill");
-  private static final Flag<String> IMAGE =
-      new Flag<>("image", "NAME:TAG", text -> text, text -> text, null, "such as agent:v1");
   private static final Flag<String> MEMORY =
       new Flag<>("memory", "QUANTITY", KubeFaults::quantity, text -> text, "16Mi", "what it holds");
 
@@ -252,11 +250,11 @@ public final class KubeFaults {
     return FaultType.of("kube", "publish", Publish.class)
         .withoutNodes()
         .atOnce()
-        .with(IMAGE, Publish::image)
+        .with(
+            new Flag<>("image", "NAME:TAG", text -> text, text -> text, null, "such as agent:v1"),
+            Publish::image)
         .with(MEMORY, Publish::memory)
-        .make(
-            "add the image of an idle program to the registry",
-            args -> new Publish(args.get(IMAGE), args.get(MEMORY)))
+        .makeRecord("add the image of an idle program to the registry")
         .phrase("publish the image {image}[, which holds {memory} of memory]")
         .validate((fault, scope) -> lacksCluster(scope))
         .apply(active -> active.fault().addTo(active.get(KubernetesCluster.class).registry()));
@@ -270,9 +268,7 @@ public final class KubeFaults {
 
   private static FaultType<Drain> drain() {
     return FaultType.of("kube", "drain", Drain.class)
-        .make(
-            "cordon nodes and evict their pods, within their disruption budgets",
-            args -> new Drain())
+        .makeRecord("cordon nodes and evict their pods, within their disruption budgets")
         .select((fault, nodes, choices) -> choices.ofRole(KubernetesSettings.ROLE, nodes))
         .apply(NodeDrain::start)
         .search(SearchEntry.onEachNode("drain", KubernetesSettings.ROLE, ""));
