@@ -23,89 +23,79 @@ import dev.skew.system.kubernetes.node.ImageSpec;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /** The fields of {@code kubernetes}. */
 public final class KubernetesTable {
   private static final int MAX_OBJECTS = 1_000;
   private static final int MAX_PODS = 2_000;
   private static final Duration MAX_TIME = Duration.ofDays(31);
-  private static final ImageSpec USUAL = ImageSpec.DEFAULT;
 
-  private static final Field<Image, String> NAME =
-      Field.required(
-          "name",
-          new ParsedShape<>(
-              "a name",
-              text -> matching(text, "[a-z0-9][a-z0-9._-]{0,127}", "a name such as web"),
-              text -> text),
-          Image::name,
-          "Last part of the repository: `web` for `registry.example/web:v2.1.0`.");
-  private static final Field<Image, List<String>> TAGS =
-      Field.of(
-          "tags",
-          Shapes.list(
-              new ParsedShape<>(
-                  "a tag",
-                  text -> matching(text, "\\w[\\w.-]{0,127}", "a tag such as v2.2.0"),
-                  text -> text),
-              0,
-              100),
-          Image::tags,
-          "Tags that can be pulled, besides those in the manifests.");
-  private static final Field<Image, Duration> STARTUP =
-      spec(
-          "startup",
-          Scalars.duration(Duration.ZERO, MAX_TIME),
-          ImageSpec::startup,
-          "Time until it listens.");
-  private static final Field<Image, Long> CPU =
-      spec(
-          "cpu",
-          new ParsedShape<>("a quantity", Quantity::parseMillis, Quantity::cpu),
-          ImageSpec::milliCpu,
-          "CPU usage without requests, such as 250m.");
-  private static final Field<Image, Long> MEMORY =
-      spec("memory", bytes(), ImageSpec::memoryBytes, "Memory usage without requests.");
-  private static final Field<Image, Long> LEAKS =
-      spec("leaks", bytes(), ImageSpec::leakedBytes, "Memory that it leaks per second.");
-  private static final Field<Image, Optional<Duration>> RUNS =
-      spec(
-          "runs",
-          Shapes.optional(Scalars.duration(Duration.ofSeconds(1), MAX_TIME)),
-          ImageSpec::runs,
-          "Time until it exits (default: 10s in a job, otherwise never).");
-  private static final Field<Image, Integer> EXIT_CODE =
-      spec(
-          "exitCode", Scalars.count(0, 255), ImageSpec::exitCode, "Code with which it then exits.");
-  private static final Field<Image, Long> STORES =
-      spec("stores", bytes(), ImageSpec::storedBytes, "Data in its volume at the start.");
-  private static final Field<Image, Long> WRITES =
-      spec("writes", bytes(), ImageSpec::writtenBytes, "Growth of its volume per second.");
-  private static final Field<Image, Double> CREATES =
-      spec(
-          "creates",
-          Scalars.number(0, 1_000_000),
-          ImageSpec::createdFiles,
-          "Files that it adds to its volume per second.");
-  private static final Field<Image, ImageSpec.Shutdown> SHUTDOWN =
-      spec(
-          "shutdown",
-          Shapes.choice(ImageSpec.Shutdown.values()),
-          ImageSpec::shutdown,
-          "On SIGTERM: finish its requests, exit at once, or continue until it is killed.");
+  private static final ObjectShape<ImageSpec> PROGRAM =
+      ObjectShape.of("program", ImageSpec.DEFAULT, "")
+          .field(
+              "startup",
+              Scalars.duration(Duration.ZERO, MAX_TIME),
+              ImageSpec::startup,
+              "Time until it listens.")
+          .field(
+              "cpu",
+              new ParsedShape<>("a quantity", Quantity::parseMillis, Quantity::cpu),
+              ImageSpec::milliCpu,
+              "CPU usage without requests, such as 250m.")
+          .field("memory", bytes(), ImageSpec::memoryBytes, "Memory usage without requests.")
+          .field("leaks", bytes(), ImageSpec::leakedBytes, "Memory that it leaks per second.")
+          .field(
+              "runs",
+              Shapes.optional(Scalars.duration(Duration.ofSeconds(1), MAX_TIME)),
+              ImageSpec::runs,
+              "Time until it exits (default: 10s in a job, otherwise never).")
+          .field(
+              "exitCode",
+              Scalars.count(0, 255),
+              ImageSpec::exitCode,
+              "Code with which it then exits.")
+          .fixed(ImageSpec::error)
+          .field("stores", bytes(), ImageSpec::storedBytes, "Data in its volume at the start.")
+          .field("writes", bytes(), ImageSpec::writtenBytes, "Growth of its volume per second.")
+          .field(
+              "creates",
+              Scalars.number(0, 1_000_000),
+              ImageSpec::createdFiles,
+              "Files that it adds to its volume per second.")
+          .field(
+              "shutdown",
+              Shapes.choice(ImageSpec.Shutdown.values()),
+              ImageSpec::shutdown,
+              "On SIGTERM: finish its requests, exit at once, or continue until it is killed.")
+          .makeRecord();
 
   private static final ObjectShape<Image> IMAGE =
       ObjectShape.of(
               "image",
-              new Image("", List.of(), USUAL),
+              new Image("", List.of(), ImageSpec.DEFAULT),
               "How the program of a container image behaves.")
-          .with(
-              NAME, TAGS, STARTUP, CPU, MEMORY, LEAKS, RUNS, EXIT_CODE, STORES, WRITES, CREATES,
-              SHUTDOWN)
-          .make(KubernetesTable::image);
+          .required(
+              "name",
+              new ParsedShape<>(
+                  "a name",
+                  text -> matching(text, "[a-z0-9][a-z0-9._-]{0,127}", "a name such as web"),
+                  text -> text),
+              Image::name,
+              "Last part of the repository: `web` for `registry.example/web:v2.1.0`.")
+          .field(
+              "tags",
+              Shapes.list(
+                  new ParsedShape<>(
+                      "a tag",
+                      text -> matching(text, "\\w[\\w.-]{0,127}", "a tag such as v2.2.0"),
+                      text -> text),
+                  0,
+                  100),
+              Image::tags,
+              "Tags that can be pulled, besides those in the manifests.")
+          .include(PROGRAM, Image::spec)
+          .makeRecord();
 
   private static final Field<KubernetesSettings, String> NAMESPACE =
       Field.of(
@@ -154,11 +144,6 @@ public final class KubernetesTable {
 
   private KubernetesTable() {}
 
-  private static <V> Field<Image, V> spec(
-      String key, Shape<V> shape, Function<ImageSpec, V> get, String doc) {
-    return Field.of(key, shape, get, doc).in(Image::spec);
-  }
-
   private static Shape<Long> bytes() {
     return new ParsedShape<>("a quantity", Quantity::parseUnits, Quantity::bytes);
   }
@@ -169,24 +154,6 @@ public final class KubernetesTable {
           "must be " + expected + ", got " + YamlNodes.shorten(text));
     }
     return text;
-  }
-
-  private static Image image(Values values) {
-    return new Image(
-        values.get(NAME),
-        values.get(TAGS),
-        new ImageSpec(
-            values.get(STARTUP),
-            values.get(CPU),
-            values.get(MEMORY),
-            values.get(LEAKS),
-            values.get(RUNS),
-            values.get(EXIT_CODE),
-            USUAL.error(),
-            values.get(STORES),
-            values.get(WRITES),
-            values.get(CREATES),
-            values.get(SHUTDOWN)));
   }
 
   private static List<Manifest> objects(Values values) {

@@ -61,7 +61,7 @@ final class NodeDrain {
   private void evict() {
     for (Pod pod : remainingPods()) {
       if (refusal(pod).isEmpty()) {
-        kubernetes.api().evict(pod, pod.spec().graceNanos());
+        kubernetes.api().evict(pod);
       }
     }
     kubernetes.sync();
