@@ -91,20 +91,15 @@ record Conclusion(String headline, List<String> sentences) {
   }
 
   private static List<String> replicaSentences(Course course) {
-    List<NodeId> replicas = course.journal().replicas();
-    List<NodeId> applied =
-        replicas.stream().filter(each -> course.applied(each).isPresent()).toList();
+    List<NodeId> applied = course.replicas(each -> course.applied(each).isPresent());
     List<NodeId> discarded =
         course.deliveries().stream()
             .filter(each -> course.preferredAt(each).isPresent())
             .map(Moment::node)
             .toList();
     List<NodeId> behind =
-        replicas.stream()
+        course.replicas(each -> course.isBehind(each, Write.NEVER)).stream()
             .filter(each -> !applied.contains(each) && !discarded.contains(each))
-            .filter(
-                each ->
-                    course.servers().stateAt(each, Write.NEVER).stream().anyMatch(course::isOlder))
             .toList();
     return Stream.of(
             sentenceAbout(applied, "%s applied it."),
@@ -118,10 +113,7 @@ record Conclusion(String headline, List<String> sentences) {
   private static Optional<String> lagSentence(Course course, Read read) {
     long arrivedNanos = read.request().atNanos();
     List<NodeId> behind =
-        course.journal().replicas().stream()
-            .filter(
-                each ->
-                    course.servers().stateAt(each, arrivedNanos).stream().anyMatch(course::isOlder))
+        course.replicas(each -> course.isBehind(each, arrivedNanos)).stream()
             .filter(
                 each -> course.applied(each).map(State::atNanos).orElse(Write.NEVER) > arrivedNanos)
             .toList();

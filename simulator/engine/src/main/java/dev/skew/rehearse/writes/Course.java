@@ -5,6 +5,7 @@ import dev.skew.rehearse.writes.WriteStep.Kind;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The facts about one write that its diagram and its conclusion both rest on. */
@@ -22,8 +23,20 @@ record Course(KeyJournal journal, KeyHistory key, Write write) {
   Optional<Write> winner() {
     return write.loss().stream()
         .flatMap(loss -> key.sourcesOf(loss.held(), loss.atNanos()).stream())
-        .filter(held -> held.hasLaterStampThan(write))
+        .filter(this::hasLaterStamp)
         .findFirst();
+  }
+
+  private boolean hasLaterStamp(Write other) {
+    return stampNanosOf(other).orElse(Long.MIN_VALUE) > stampNanosOf(write).orElse(Long.MAX_VALUE);
+  }
+
+  Optional<Long> stampNanosOf(Write stamped) {
+    return journal.trailOf(stamped).stamp().map(Trail.Stamp::nanos);
+  }
+
+  List<NodeId> replicas(Predicate<NodeId> filter) {
+    return journal.replicas().stream().filter(filter).toList();
   }
 
   /** The promotion of the leader that lacks it, if that is not the server that committed it. */
@@ -115,7 +128,7 @@ record Course(KeyJournal journal, KeyHistory key, Write write) {
     return servers().stateAt(arrival.node(), arrival.atNanos()).stream()
         .filter(state -> !state.isDown())
         .flatMap(state -> key.sourcesOf(state.values(), state.atNanos()).stream())
-        .filter(held -> held.hasLaterStampThan(write))
+        .filter(this::hasLaterStamp)
         .findFirst();
   }
 
@@ -131,6 +144,11 @@ record Course(KeyJournal journal, KeyHistory key, Write write) {
                     .or(() -> copyAt(replica).map(WriteStep::moment))
                     .stream())
         .toList();
+  }
+
+  /** Whether a server ran with only older values at some time. */
+  boolean isBehind(NodeId server, long atNanos) {
+    return servers().stateAt(server, atNanos).filter(this::isOlder).isPresent();
   }
 
   boolean isOlder(State state) {

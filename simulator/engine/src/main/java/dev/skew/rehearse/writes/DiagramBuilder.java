@@ -99,8 +99,8 @@ final class DiagramBuilder {
     return WriteStep.note(Kind.STAMP, stamp.server(), "timestamp " + Wording.time(stamp.nanos()));
   }
 
-  private static String discardText(Write kept) {
-    return "discards it: %s is later".formatted(Wording.time(kept.stampNanos().orElseThrow()));
+  private String discardText(Write kept) {
+    return "discards it: " + Wording.time(course.stampNanosOf(kept).orElseThrow()) + " is later";
   }
 
   private String commitText() {

@@ -118,10 +118,7 @@ record LossAccount(Course course, Write.Loss loss) {
   private Conclusion byAbsence() {
     List<String> sentences = new ArrayList<>(List.of(Conclusion.commitSentence(course)));
     Conclusion.cutSentence(course).ifPresent(sentences::add);
-    List<NodeId> unsynced =
-        course.journal().replicas().stream()
-            .filter(each -> course.unsyncedLoss(each).isPresent())
-            .toList();
+    List<NodeId> unsynced = course.replicas(each -> course.unsyncedLoss(each).isPresent());
     Conclusion.sentenceAbout(unsynced, "%s lost power with log records that were not yet on disk.")
         .ifPresent(sentences::add);
     revertSentence().ifPresent(sentences::add);
@@ -131,11 +128,8 @@ record LossAccount(Course course, Write.Loss loss) {
       return new Conclusion("Lost: acknowledged, but no longer stored", sentences);
     }
     List<NodeId> down =
-        course.journal().replicas().stream()
-            .filter(
-                each ->
-                    course.servers().stateAt(each, loss.atNanos()).map(State::isDown).orElse(true))
-            .toList();
+        course.replicas(
+            each -> course.servers().stateAt(each, loss.atNanos()).map(State::isDown).orElse(true));
     sentences.add(
         Conclusion.sentenceAbout(down, "It is on the disk of a stopped server. Down now: %s.")
             .orElse("Only a server that does not answer for the key has it."));
@@ -143,10 +137,7 @@ record LossAccount(Course course, Write.Loss loss) {
   }
 
   private Optional<String> revertSentence() {
-    List<NodeId> reverted =
-        course.journal().replicas().stream()
-            .filter(each -> course.reverted(each).isPresent())
-            .toList();
+    List<NodeId> reverted = course.replicas(each -> course.reverted(each).isPresent());
     return Conclusion.sentenceAbout(reverted, "%s had applied it, but later no longer had it.");
   }
 }

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A client's write to one key, with all its attempts, and what is known of it so far. */
@@ -30,7 +29,6 @@ public final class Write {
   private long settledNanos = NEVER;
   private int attemptsInDoubt;
   private String error = "";
-  private OptionalLong stampNanos = OptionalLong.empty();
   private @Nullable Loss loss;
   private boolean hasLateResponse;
   private boolean isMissedByRead;
@@ -125,19 +123,6 @@ public final class Write {
   /** When it was first acknowledged or read; any write that starts later must replace it. */
   long settledNanos() {
     return settledNanos;
-  }
-
-  /** Of the timestamps of several attempts, the latest counts. */
-  void stamp(long nanos) {
-    stampNanos = OptionalLong.of(Math.max(nanos, stampNanos.orElse(nanos)));
-  }
-
-  OptionalLong stampNanos() {
-    return stampNanos;
-  }
-
-  boolean hasLaterStampThan(Write other) {
-    return stampNanos.orElse(Long.MIN_VALUE) > other.stampNanos.orElse(Long.MAX_VALUE);
   }
 
   Optional<Loss> loss() {

@@ -226,7 +226,6 @@ final class WriteFollower implements WriteSink {
 
   @Override
   public void onStamped(Write write, NodeId server, long stampNanos) {
-    write.stamp(stampNanos);
     journal.ifPresent(each -> each.onStamped(write, server, stampNanos));
   }
 
