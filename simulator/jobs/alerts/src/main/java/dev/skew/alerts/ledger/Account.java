@@ -1,6 +1,6 @@
 package dev.skew.alerts.ledger;
 
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -20,16 +20,16 @@ public record Account(Decision decision, List<ConflictCounts> days) {
     days = List.copyOf(days);
   }
 
-  public Estimate daily(ToDoubleFunction<ConflictCounts> count) {
-    return Estimate.of(days.stream().mapToDouble(count).toArray());
+  public Interval daily(ToDoubleFunction<ConflictCounts> count) {
+    return Interval.ofMean(days.stream().mapToDouble(count).toArray());
   }
 
-  public Estimate dailyCost() {
+  public Interval dailyCost() {
     return daily(this::cost);
   }
 
   /** The accumulated cost over the decision's {@code after} period. */
-  public Estimate totalDebt() {
+  public Interval totalDebt() {
     return dailyCost().times(inDays(decision.after()));
   }
 

@@ -1,6 +1,6 @@
 package dev.skew.alerts.ledger;
 
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import dev.skew.kernel.text.Opening;
 import dev.skew.kernel.text.Paint;
 import dev.skew.runs.document.Document;
@@ -39,7 +39,7 @@ public final class DebtDocument {
 
   private static Opening opening(Ledger ledger) {
     Decision decision = ledger.decision();
-    Estimate cost = ledger.interest();
+    Interval cost = ledger.interest();
     Opening opening = new Opening();
     opening.result(Paint.STRONG, decision.name());
     opening.result("The decision costs %s per day.".formatted(amount(cost)));
@@ -67,9 +67,9 @@ public final class DebtDocument {
     return Row.of(label, figure.apply(ledger.without()), figure.apply(ledger.with()));
   }
 
-  private static String amount(Estimate estimate) {
+  private static String amount(Interval estimate) {
     return "%s [%s, %s]"
-        .formatted(number(estimate.mean()), number(estimate.low()), number(estimate.high()));
+        .formatted(number(estimate.value()), number(estimate.low()), number(estimate.high()));
   }
 
   /** Rounds to whole numbers from 100 on, to avoid false precision. */
@@ -80,10 +80,10 @@ public final class DebtDocument {
   }
 
   private static String exhaustionDate(Account account) {
-    Estimate cost = account.dailyCost();
+    Interval cost = account.dailyCost();
     return "%s [%s, %s]"
         .formatted(
-            date(account.budgetExhaustedOn(cost.mean())),
+            date(account.budgetExhaustedOn(cost.value())),
             date(account.budgetExhaustedOn(cost.high())),
             date(account.budgetExhaustedOn(cost.low())));
   }

@@ -1,6 +1,6 @@
 package dev.skew.alerts.ledger;
 
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,8 +29,8 @@ public record Ledger(Decision decision, Account without, Account with) {
   }
 
   /** The daily cost that the decision adds, from paired differences by seed. */
-  public Estimate interest() {
-    return Estimate.of(
+  public Interval interest() {
+    return Interval.ofMean(
         IntStream.range(0, with.days().size())
             .mapToDouble(i -> with.cost(with.days().get(i)) - without.cost(without.days().get(i)))
             .toArray());

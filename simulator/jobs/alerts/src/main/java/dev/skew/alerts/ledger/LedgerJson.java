@@ -1,6 +1,6 @@
 package dev.skew.alerts.ledger;
 
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.world.fault.Quantities;
 import java.time.LocalDate;
@@ -32,14 +32,14 @@ public final class LedgerJson {
         .put("dailyCost", estimate(account.dailyCost()))
         .put("totalDebt", estimate(account.totalDebt()));
     json.putObject("bankruptcy")
-        .put("mean", exhaustedOn(account, account.dailyCost().mean()))
+        .put("mean", exhaustedOn(account, account.dailyCost().value()))
         .put("low", exhaustedOn(account, account.dailyCost().high()))
         .put("high", exhaustedOn(account, account.dailyCost().low()));
   }
 
-  private static JsonObject.Fields estimate(Estimate estimate) {
+  private static JsonObject.Fields estimate(Interval estimate) {
     return json ->
-        json.putRounded("mean", estimate.mean())
+        json.putRounded("mean", estimate.value())
             .putRounded("low", estimate.low())
             .putRounded("high", estimate.high());
   }

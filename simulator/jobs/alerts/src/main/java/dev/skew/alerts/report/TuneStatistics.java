@@ -3,7 +3,7 @@ package dev.skew.alerts.report;
 import dev.skew.alerts.tuning.Tuning;
 import dev.skew.alerts.tuning.Tuning.RuleTuning;
 import dev.skew.judge.score.Detection;
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import dev.skew.judge.statistics.ScoreText;
 import dev.skew.map.trial.NamedFault;
 import dev.skew.map.trial.Score;
@@ -146,10 +146,10 @@ final class TuneStatistics {
             Paragraph.onlyIf(!rows.isEmpty(), noise));
   }
 
-  private static String change(Estimate seconds) {
-    return seconds.mean() == 0
+  private static String change(Interval seconds) {
+    return seconds.value() == 0
         ? "unchanged"
         : String.format(
-            Locale.ROOT, "%+.0f s [%.0f, %.0f]", seconds.mean(), seconds.low(), seconds.high());
+            Locale.ROOT, "%+.0f s [%.0f, %.0f]", seconds.value(), seconds.low(), seconds.high());
   }
 }

@@ -9,7 +9,6 @@ import dev.skew.alerts.tuning.Tuning.RuleTuning;
 import dev.skew.judge.score.Detection;
 import dev.skew.judge.setting.Bound;
 import dev.skew.judge.setting.Proposal;
-import dev.skew.judge.statistics.Estimate;
 import dev.skew.judge.statistics.Interval;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.map.setting.Addition;
@@ -121,10 +120,7 @@ public final class TuningJson {
     score(json.putObject("all"), comparison.old());
     JsonObject unnoticed = json.putObject("unnoticedSeconds");
     for (var each : comparison.undetectedSeconds().entrySet()) {
-      Estimate longer = each.getValue();
-      unnoticed.put(
-          each.getKey().label(),
-          interval(new Interval(longer.mean(), longer.low(), longer.high())));
+      unnoticed.put(each.getKey().label(), interval(each.getValue()));
     }
   }
 

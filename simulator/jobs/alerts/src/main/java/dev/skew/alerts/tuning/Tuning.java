@@ -6,7 +6,7 @@ import dev.skew.history.threshold.RuleOption;
 import dev.skew.judge.score.Tally;
 import dev.skew.judge.setting.Bound;
 import dev.skew.judge.setting.Proposal;
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import dev.skew.judge.verdict.Judge;
 import dev.skew.judge.verdict.Verdict;
 import dev.skew.map.coverage.CoverageMap;
@@ -316,7 +316,7 @@ public record Tuning(
    * @param rules the older alerts
    */
   public record Comparison(
-      Score old, Map<NamedFault, Estimate> undetectedSeconds, List<OldRule> rules) {}
+      Score old, Map<NamedFault, Interval> undetectedSeconds, List<OldRule> rules) {}
 
   /** An alert of the older rules, with its display name. */
   public record OldRule(String name, Rule.Alerting rule, AlertFacts facts, Verdict verdict) {}

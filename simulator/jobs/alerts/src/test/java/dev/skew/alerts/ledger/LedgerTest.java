@@ -3,7 +3,7 @@ package dev.skew.alerts.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import dev.skew.runs.document.TerminalWriter;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -48,12 +48,12 @@ class LedgerTest {
             List.of(NO_REPAIRS, NO_REPAIRS),
             List.of(new ConflictCounts(9, 2, 3, 1, 0), new ConflictCounts(9, 2, 1, 3, 0)));
 
-    assertThat(ledger.with().dailyCost()).isEqualTo(new Estimate(25, 25, 25));
-    assertThat(ledger.with().totalDebt().mean()).isEqualTo(750);
+    assertThat(ledger.with().dailyCost()).isEqualTo(new Interval(25, 25, 25));
+    assertThat(ledger.with().totalDebt().value()).isEqualTo(750);
     assertThat(ledger.with().budgetExhaustedOn(25)).contains(SINCE.plusDays(40));
-    assertThat(ledger.without().dailyCost().mean()).isZero();
+    assertThat(ledger.without().dailyCost().value()).isZero();
     assertThat(ledger.without().budgetExhaustedOn(0)).isEmpty();
-    assertThat(ledger.interest().mean()).isEqualTo(25);
+    assertThat(ledger.interest().value()).isEqualTo(25);
   }
 
   @ParameterizedTest
@@ -73,16 +73,16 @@ class LedgerTest {
 
   @Test
   void intervalUsesStudentsT() {
-    Estimate estimate = Estimate.of(1, 2, 3, 4, 5);
+    Interval estimate = Interval.ofMean(1, 2, 3, 4, 5);
 
-    assertThat(estimate.mean()).isEqualTo(3);
+    assertThat(estimate.value()).isEqualTo(3);
     assertThat(estimate.high() - 3).isCloseTo(2.776445 * Math.sqrt(0.5), within(1e-6));
     assertThat(3 - estimate.low()).isCloseTo(2.776445 * Math.sqrt(0.5), within(1e-6));
   }
 
   @Test
   void lowerBoundOfANonNegativeSampleIsAtLeastZero() {
-    assertThat(Estimate.of(0, 0, 9).low()).isZero();
-    assertThat(Estimate.of(-1, 0, 9).low()).isNegative();
+    assertThat(Interval.ofMean(0, 0, 9).low()).isZero();
+    assertThat(Interval.ofMean(-1, 0, 9).low()).isNegative();
   }
 }

@@ -1,6 +1,6 @@
 package dev.skew.incidents.verdict;
 
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import dev.skew.kernel.Checks;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -62,7 +62,7 @@ public record SeedDifference(double before, double after, Direction direction) {
     if (changes.length < MIN_SEEDS) {
       return Direction.UNSETTLED;
     }
-    Estimate interval = Estimate.of(changes);
+    Interval interval = Interval.ofMean(changes);
     boolean allAgree =
         changes.length >= MAX_SEEDS && Arrays.stream(changes).allMatch(each -> each * mean > 0);
     if (allAgree || interval.low() > 0 || interval.high() < 0) {

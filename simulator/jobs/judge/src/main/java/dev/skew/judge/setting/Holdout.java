@@ -1,6 +1,6 @@
 package dev.skew.judge.setting;
 
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import java.util.List;
 
 /** How a setting did on the evidence that took no part in its choice. */
@@ -15,7 +15,7 @@ public sealed interface Holdout {
    * @param addedSecondsByFault the paired increase for each fault
    */
   record OtherSeeds(
-      double addedSeconds, int addedFalsePositives, List<Estimate> addedSecondsByFault)
+      double addedSeconds, int addedFalsePositives, List<Interval> addedSecondsByFault)
       implements Holdout {
 
     /** The {@link Effect} of a looser setting already holds on both halves of the seeds. */

@@ -1,7 +1,9 @@
 package dev.skew.judge.statistics;
 
+import java.util.Arrays;
 import java.util.List;
 import org.apache.commons.statistics.distribution.GammaDistribution;
+import org.apache.commons.statistics.distribution.TDistribution;
 
 /** An estimate with its 95 % confidence interval. */
 public record Interval(double value, double low, double high) {
@@ -44,5 +46,29 @@ public record Interval(double value, double low, double high) {
     double low = count == 0 ? 0 : GammaDistribution.of(count, 1).inverseCumulativeProbability(TAIL);
     double high = GammaDistribution.of(count + 1, 1).inverseCumulativeProbability(1 - TAIL);
     return new Interval(count / units, low / units, high / units);
+  }
+
+  /**
+   * A mean over seeds with its interval by Student's t. The lower bound is at least 0 if the sample
+   * has no negative value.
+   *
+   * @param sample at least two values
+   */
+  public static Interval ofMean(double... sample) {
+    if (sample.length < 2) {
+      throw new IllegalArgumentException("an interval needs two values, got " + sample.length);
+    }
+    double mean = Arrays.stream(sample).average().orElseThrow();
+    double squares = Arrays.stream(sample).map(each -> (each - mean) * (each - mean)).sum();
+    int degreesOfFreedom = sample.length - 1;
+    double standardError = StrictMath.sqrt(squares / degreesOfFreedom / sample.length);
+    double halfWidth =
+        TDistribution.of(degreesOfFreedom).inverseCumulativeProbability(1 - TAIL) * standardError;
+    double floor = Arrays.stream(sample).min().orElseThrow() < 0 ? Double.NEGATIVE_INFINITY : 0;
+    return new Interval(mean, Math.max(floor, mean - halfWidth), mean + halfWidth);
+  }
+
+  public Interval times(double factor) {
+    return new Interval(value * factor, low * factor, high * factor);
   }
 }

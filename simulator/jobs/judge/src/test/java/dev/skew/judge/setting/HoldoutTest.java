@@ -2,7 +2,7 @@ package dev.skew.judge.setting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.judge.statistics.Estimate;
+import dev.skew.judge.statistics.Interval;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +19,7 @@ class HoldoutTest {
   })
   void aTighterSettingMustBeSignificantlyFasterAndNoWorseOnOtherSeeds(
       Goal goal, double addedSeconds, int addedNoise, double upperBound, boolean confirms) {
-    Estimate delay = new Estimate(upperBound - 30, upperBound - 60, upperBound);
+    Interval delay = new Interval(upperBound - 30, upperBound - 60, upperBound);
 
     assertThat(new Holdout.OtherSeeds(addedSeconds, addedNoise, List.of(delay)).confirms(goal))
         .isEqualTo(confirms);

@@ -1,7 +1,6 @@
 package dev.skew.map.trial;
 
 import dev.skew.judge.score.Detection;
-import dev.skew.judge.statistics.Estimate;
 import dev.skew.judge.statistics.Interval;
 import dev.skew.map.trial.TrialOutcome.FaultWindow;
 import dev.skew.observe.alert.Firing;
@@ -198,8 +197,8 @@ public record Score(
    * The paired difference in undetected seconds from another score of the same runs, per fault;
    * omits faults with only one run.
    */
-  public Map<NamedFault, Estimate> undetectedDifference(Score other) {
-    Map<NamedFault, Estimate> longer = new TreeMap<>();
+  public Map<NamedFault, Interval> undetectedDifference(Score other) {
+    Map<NamedFault, Interval> longer = new TreeMap<>();
     detections.forEach(
         (fault, here) -> {
           Detection there = other.detections.get(fault);
@@ -208,7 +207,7 @@ public record Score(
             Arrays.setAll(
                 difference,
                 i -> here.undetectedSeconds().get(i) - there.undetectedSeconds().get(i));
-            longer.put(fault, Estimate.of(difference));
+            longer.put(fault, Interval.ofMean(difference));
           }
         });
     return longer;
