@@ -165,7 +165,7 @@ public final class HealthyRun {
     private void scrape(ScrapeTarget target) {
       long timeoutNanos = target.config().orElseThrow().timeoutNanos();
       ScrapeAnswer response = target.request().get().withTimeout(timeoutNanos);
-      if (response.kind() == ScrapeAnswer.Kind.PAGE && response.afterNanos() <= timeoutNanos) {
+      if (response.isPageWithin(timeoutNanos)) {
         answer = response;
         answers += taken >= FIRST_SLOT ? 1 : 0;
         target.exporter().collect(this);

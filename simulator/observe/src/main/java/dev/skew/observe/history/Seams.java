@@ -62,8 +62,7 @@ final class Seams implements SeriesSource {
         stored.read(Math.max(fromMillis, seam.atMillis), toMillis, into);
         return;
       }
-      Samples all = new Samples();
-      stored.read(seam.atMillis, toMillis, all);
+      Samples all = Samples.of(stored, seam.atMillis, toMillis);
       // A counter that the run creates later begins at zero.
       boolean isPresent =
           !all.isEmpty() && all.millisAt(0) == seam.atMillis && !Samples.isStale(all.valueAt(0));
