@@ -3,19 +3,18 @@ package dev.skew.observe.exporter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
-import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.NodeProcess;
 import dev.skew.world.workload.ClientCounters;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Exports metrics that runbooks query but no real exporter provides, which a company would have to
  * export or record itself. Without it, alerts on these metrics never fire.
  */
-public final class InHouseExporter implements Exporter {
+public final class InHouseExporter {
 
   public static final Metric REQUESTS =
       Metric.counter(
@@ -47,21 +46,16 @@ public final class InHouseExporter implements Exporter {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
-  private final Consumer<MetricWriter> content;
-
-  private InHouseExporter(Consumer<MetricWriter> content) {
-    this.content = content;
-  }
+  private InHouseExporter() {}
 
   /** Collects from a machine's process while it runs. */
   public static <P extends NodeProcess> Exporter of(
       NodeHandle handle, Class<P> type, BiConsumer<MetricWriter, P> collect) {
-    return new InHouseExporter(
-        writer -> {
-          if (type.isInstance(handle.process())) {
-            collect.accept(writer, type.cast(handle.process()));
-          }
-        });
+    return sink -> {
+      if (type.isInstance(handle.process())) {
+        collect.accept(new MetricWriter(sink), type.cast(handle.process()));
+      }
+    };
   }
 
   /**
@@ -70,57 +64,37 @@ public final class InHouseExporter implements Exporter {
    * @param service the client's name
    * @param destination its target, such as {@code etcd} or a service name
    */
-  public static InHouseExporter ofClient(
-      ClientCounters counters, String service, String destination) {
+  public static Exporter ofClient(ClientCounters counters, String service, String destination) {
     Labels path = Labels.of("service", service, "destination", destination);
     Labels first = Labels.of("layer", "client", "retry", "false");
     Labels retry = first.with("retry", "true");
     Outcomes outcomes = new Outcomes(path);
-    return new InHouseExporter(
-        writer -> {
-          if (!writer.sink().needsAny(METRICS)) {
-            return;
-          }
-          writer.count(REQUESTS, first, counters.firstAttempts());
-          writer.count(REQUESTS, retry, counters.retries());
-          writer.histogram(DURATION, path, counters.answered());
-          if (counters.timeoutNanos() > 0) {
-            writer.value(TIMEOUT, path, counters.timeoutNanos() / NANOS_PER_SECOND);
-          }
-          writer.count(SENT, path, counters.firstAttempts() + counters.retries());
-          writer.count(RECEIVED, path, counters.replies());
-          writer.count(TIMEOUTS, path, counters.timedOut().count());
-          outcomes.write(
-              writer,
-              counters.answered().count() - counters.errors(),
-              counters.timedOut().count(),
-              counters.errors());
-        });
+    return sink -> {
+      if (!sink.needsAny(METRICS)) {
+        return;
+      }
+      MetricWriter writer = new MetricWriter(sink);
+      writer.count(REQUESTS, first, counters.firstAttempts());
+      writer.count(REQUESTS, retry, counters.retries());
+      writer.histogram(DURATION, path, counters.answered());
+      if (counters.timeoutNanos() > 0) {
+        writer.value(TIMEOUT, path, counters.timeoutNanos() / NANOS_PER_SECOND);
+      }
+      writer.count(SENT, path, counters.firstAttempts() + counters.retries());
+      writer.count(RECEIVED, path, counters.replies());
+      writer.count(TIMEOUTS, path, counters.timedOut().count());
+      outcomes.write(
+          writer,
+          counters.answered().count() - counters.errors(),
+          counters.timedOut().count(),
+          counters.errors());
+    };
   }
 
   /** An exporter without {@link #OUTCOMES} and {@link #USER_REQUESTS}, which frozen models lack. */
   public static Exporter withoutOutcomes(Exporter exporter) {
-    return sink ->
-        exporter.collect(
-            new MetricSink() {
-              @Override
-              public boolean needsAny(List<Metric> metrics) {
-                return sink.needsAny(metrics);
-              }
-
-              @Override
-              public void sample(Metric metric, Labels labels, double value) {
-                if (!metric.equals(OUTCOMES) && !metric.equals(USER_REQUESTS)) {
-                  sink.sample(metric, labels, value);
-                }
-              }
-
-              @Override
-              public void histogram(
-                  Metric metric, Labels labels, double[] upperBounds, long[] counts, double sum) {
-                sink.histogram(metric, labels, upperBounds, counts, sum);
-              }
-            });
+    Predicate<Metric> isKept = metric -> !metric.equals(OUTCOMES) && !metric.equals(USER_REQUESTS);
+    return sink -> exporter.collect(new FilteredSink(sink, isKept));
   }
 
   /** The series of {@link #OUTCOMES} for one caller and destination. */
@@ -140,10 +114,5 @@ public final class InHouseExporter implements Exporter {
       writer.count(OUTCOMES, timeout, timeouts);
       writer.count(OUTCOMES, failure, failures);
     }
-  }
-
-  @Override
-  public void collect(MetricSink sink) {
-    content.accept(new MetricWriter(sink));
   }
 }

@@ -1,12 +1,12 @@
 package dev.skew.system.host;
 
 import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.exporter.MetricGroup;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
-import dev.skew.system.host.exporter.MetricGroup;
 import dev.skew.world.clock.NtpServer;
 import dev.skew.world.clock.SourceStatus;
 import dev.skew.world.clock.SourceStatus.State;

@@ -1,5 +1,6 @@
 package dev.skew.system.service;
 
+import dev.skew.observe.exporter.MetricGroup;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -15,167 +16,128 @@ import java.util.SortedMap;
 /** Envoy's statistics of one upstream cluster, which is a service that the instance calls. */
 final class EnvoyClusterMetrics {
 
+  static final MetricGroup ALL = new MetricGroup();
+
   static final Metric ATTEMPTS =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_rq_total",
           "Total number of upstream requests, including retries.");
   static final Metric RETRIES =
-      Metric.counter("envoy_cluster_upstream_rq_retry", "Total number of retries.");
+      ALL.counter("envoy_cluster_upstream_rq_retry", "Total number of retries.");
   static final Metric RETRY_SUCCESS =
-      Metric.counter(
-          "envoy_cluster_upstream_rq_retry_success", "Total number of successful retries.");
+      ALL.counter("envoy_cluster_upstream_rq_retry_success", "Total number of successful retries.");
   static final Metric RETRY_OVERFLOW =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_rq_retry_overflow",
           "Total number of retries rejected by the retry budget.");
   static final Metric RETRY_LIMIT =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_rq_retry_limit_exceeded",
           "Total number of requests that exhausted their retries.");
   static final Metric TRY_TIMEOUT =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_rq_per_try_timeout",
           "Total number of attempts that hit the per-try timeout.");
   static final Metric PENDING_OVERFLOW =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_rq_pending_overflow",
           "Total number of requests rejected by the concurrency limit.");
   static final Metric ACTIVE =
-      Metric.gauge("envoy_cluster_upstream_rq_active", "Number of upstream requests in flight.");
+      ALL.gauge("envoy_cluster_upstream_rq_active", "Number of upstream requests in flight.");
 
   static final Metric TIMEOUT =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_rq_timeout",
           "Total number of requests whose last attempt timed out.");
   static final Metric CONNECTION_LOST =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_rq_pending_failure_eject",
           "Total number of attempts that failed with their connection.");
 
   static final Metric COMPLETED =
-      Metric.counter("envoy_cluster_upstream_rq_completed", "Total number of final responses.");
+      ALL.counter("envoy_cluster_upstream_rq_completed", "Total number of final responses.");
   static final Metric BY_CODE =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_rq",
           "Total number of final responses, by code. A timeout is a 504; a lost connection or an overflow is a 503.");
   static final Metric BY_CLASS =
-      Metric.counter("envoy_cluster_upstream_rq_xx", "Total number of final responses, by class.");
+      ALL.counter("envoy_cluster_upstream_rq_xx", "Total number of final responses, by class.");
   static final Metric RETRIED_BY_CODE =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_retry_upstream_rq",
           "Total number of responses that were retried, by code.");
   static final Metric RETRIED_BY_CLASS =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_retry_upstream_rq_xx",
           "Total number of responses that were retried, by class.");
   static final Metric TIME =
-      Metric.histogram(
+      ALL.histogram(
           "envoy_cluster_upstream_rq_time",
           "Time to the final response in milliseconds, including retries. Omits requests that got no response.");
 
   static final Metric CONNECTIONS =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_cx_total",
           "Total number of connections, including failed attempts.");
   static final Metric CONNECTIONS_ACTIVE =
-      Metric.gauge(
+      ALL.gauge(
           "envoy_cluster_upstream_cx_active",
           "Number of connections that are open or being opened.");
   static final Metric CONNECT_FAIL =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_cx_connect_fail",
           "Total number of connection attempts that were refused or timed out.");
   static final Metric CONNECT_TIMEOUT =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_cx_connect_timeout",
           "Total number of connection attempts that timed out.");
   static final Metric DESTROYED =
-      Metric.counter(
-          "envoy_cluster_upstream_cx_destroy", "Total number of connections that ended.");
+      ALL.counter("envoy_cluster_upstream_cx_destroy", "Total number of connections that ended.");
   static final Metric DESTROYED_IN_USE =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_upstream_cx_destroy_with_active_rq",
           "Total number of connections that ended with requests in flight.");
   static final Metric RECEIVED =
-      Metric.counter("envoy_cluster_upstream_cx_rx_bytes_total", "Total number of bytes received.");
+      ALL.counter("envoy_cluster_upstream_cx_rx_bytes_total", "Total number of bytes received.");
   static final Metric SENT =
-      Metric.counter("envoy_cluster_upstream_cx_tx_bytes_total", "Total number of bytes sent.");
+      ALL.counter("envoy_cluster_upstream_cx_tx_bytes_total", "Total number of bytes sent.");
 
   static final Metric MEMBERS =
-      Metric.gauge("envoy_cluster_membership_total", "Number of instances of the service.");
+      ALL.gauge("envoy_cluster_membership_total", "Number of instances of the service.");
   static final Metric HEALTHY =
-      Metric.gauge(
+      ALL.gauge(
           "envoy_cluster_membership_healthy",
           "Number of instances that are neither cordoned nor ejected.");
   static final Metric WARMING =
-      Metric.gauge(
+      ALL.gauge(
           "envoy_cluster_warming_state",
           "Whether the cluster is warming; 0, because all clusters are static.");
   static final Metric LIMIT_REACHED =
-      Metric.gauge(
+      ALL.gauge(
           "envoy_cluster_circuit_breakers_default_rq_open",
           "Whether the concurrency limit is reached.");
   static final Metric LIMIT_REMAINING =
-      Metric.gauge(
+      ALL.gauge(
           "envoy_cluster_circuit_breakers_default_remaining_rq",
           "Number of requests until the concurrency limit is reached, if there is one.");
 
   static final Metric EJECTED =
-      Metric.gauge(
-          "envoy_cluster_outlier_detection_ejections_active", "Number of ejected instances.");
+      ALL.gauge("envoy_cluster_outlier_detection_ejections_active", "Number of ejected instances.");
   static final Metric EJECTIONS =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_outlier_detection_ejections_enforced_total", "Total number of ejections.");
   static final Metric EJECTIONS_DETECTED =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_outlier_detection_ejections_detected_consecutive_5xx",
           "Total number of times that an instance reached the limit of consecutive errors.");
   static final Metric EJECTIONS_ENFORCED =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_outlier_detection_ejections_enforced_consecutive_5xx",
           "Total number of ejections for consecutive errors.");
   static final Metric EJECTIONS_OVERFLOW =
-      Metric.counter(
+      ALL.counter(
           "envoy_cluster_outlier_detection_ejections_overflow",
           "Total number of ejections that the maximum share prevented.");
-
-  /** A scrape skips them together if nothing reads them. */
-  static final List<Metric> ALL =
-      List.of(
-          ATTEMPTS,
-          RETRIES,
-          RETRY_SUCCESS,
-          RETRY_OVERFLOW,
-          RETRY_LIMIT,
-          TRY_TIMEOUT,
-          PENDING_OVERFLOW,
-          ACTIVE,
-          TIMEOUT,
-          CONNECTION_LOST,
-          COMPLETED,
-          BY_CODE,
-          BY_CLASS,
-          RETRIED_BY_CODE,
-          RETRIED_BY_CLASS,
-          TIME,
-          CONNECTIONS,
-          CONNECTIONS_ACTIVE,
-          CONNECT_FAIL,
-          CONNECT_TIMEOUT,
-          DESTROYED,
-          DESTROYED_IN_USE,
-          RECEIVED,
-          SENT,
-          MEMBERS,
-          HEALTHY,
-          WARMING,
-          LIMIT_REACHED,
-          LIMIT_REMAINING,
-          EJECTED,
-          EJECTIONS,
-          EJECTIONS_DETECTED,
-          EJECTIONS_ENFORCED,
-          EJECTIONS_OVERFLOW);
 
   private static final double[] BOUNDS_MILLIS = ProxyCounters.boundsMillis();
 

@@ -1,6 +1,7 @@
 package dev.skew.system.service;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.exporter.MetricGroup;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
@@ -20,63 +21,49 @@ final class EnvoyListenerMetrics {
           "Whether the server is not draining; 1, because it exits without draining.");
   static final Metric UPTIME =
       Metric.gauge("envoy_server_uptime", "Seconds since the process started.");
+
+  private static final MetricGroup TRAFFIC = new MetricGroup();
+
   static final Metric SERVER_CONNECTIONS =
-      Metric.gauge("envoy_server_total_connections", "Number of open downstream connections.");
+      TRAFFIC.gauge("envoy_server_total_connections", "Number of open downstream connections.");
 
   static final Metric LISTENER_CONNECTIONS =
-      Metric.counter("envoy_listener_downstream_cx_total", "Total number of accepted connections.");
+      TRAFFIC.counter(
+          "envoy_listener_downstream_cx_total", "Total number of accepted connections.");
   static final Metric LISTENER_ACTIVE =
-      Metric.gauge("envoy_listener_downstream_cx_active", "Number of open connections.");
+      TRAFFIC.gauge("envoy_listener_downstream_cx_active", "Number of open connections.");
   static final Metric LISTENER_DESTROYED =
-      Metric.counter(
+      TRAFFIC.counter(
           "envoy_listener_downstream_cx_destroy", "Total number of connections that ended.");
 
   static final Metric CONNECTIONS =
-      Metric.counter("envoy_http_downstream_cx_total", "Total number of accepted connections.");
+      TRAFFIC.counter("envoy_http_downstream_cx_total", "Total number of accepted connections.");
   static final Metric CONNECTIONS_ACTIVE =
-      Metric.gauge("envoy_http_downstream_cx_active", "Number of open connections.");
+      TRAFFIC.gauge("envoy_http_downstream_cx_active", "Number of open connections.");
   static final Metric DESTROYED =
-      Metric.counter("envoy_http_downstream_cx_destroy", "Total number of connections that ended.");
+      TRAFFIC.counter(
+          "envoy_http_downstream_cx_destroy", "Total number of connections that ended.");
   static final Metric RECEIVED =
-      Metric.counter("envoy_http_downstream_cx_rx_bytes_total", "Total number of bytes received.");
+      TRAFFIC.counter("envoy_http_downstream_cx_rx_bytes_total", "Total number of bytes received.");
   static final Metric SENT =
-      Metric.counter("envoy_http_downstream_cx_tx_bytes_total", "Total number of bytes sent.");
+      TRAFFIC.counter("envoy_http_downstream_cx_tx_bytes_total", "Total number of bytes sent.");
 
   static final Metric REQUESTS =
-      Metric.counter("envoy_http_downstream_rq_total", "Total number of requests received.");
+      TRAFFIC.counter("envoy_http_downstream_rq_total", "Total number of requests received.");
   static final Metric ACTIVE =
-      Metric.gauge("envoy_http_downstream_rq_active", "Number of requests in progress or queued.");
+      TRAFFIC.gauge("envoy_http_downstream_rq_active", "Number of requests in progress or queued.");
   static final Metric COMPLETED =
-      Metric.counter("envoy_http_downstream_rq_completed", "Total number of responses.");
+      TRAFFIC.counter("envoy_http_downstream_rq_completed", "Total number of responses.");
   static final Metric BY_CLASS =
-      Metric.counter("envoy_http_downstream_rq_xx", "Total number of responses, by class.");
+      TRAFFIC.counter("envoy_http_downstream_rq_xx", "Total number of responses, by class.");
   static final Metric RESETS =
-      Metric.counter(
+      TRAFFIC.counter(
           "envoy_http_downstream_rq_rx_reset",
           "Total number of requests that the caller canceled.");
   static final Metric TIME =
-      Metric.histogram(
+      TRAFFIC.histogram(
           "envoy_http_downstream_rq_time",
           "Time from request to response or cancellation in milliseconds.");
-
-  /** The metrics that a scrape skips together if nothing reads them. */
-  private static final List<Metric> TRAFFIC =
-      List.of(
-          SERVER_CONNECTIONS,
-          LISTENER_CONNECTIONS,
-          LISTENER_ACTIVE,
-          LISTENER_DESTROYED,
-          CONNECTIONS,
-          CONNECTIONS_ACTIVE,
-          DESTROYED,
-          RECEIVED,
-          SENT,
-          REQUESTS,
-          ACTIVE,
-          COMPLETED,
-          BY_CLASS,
-          RESETS,
-          TIME);
 
   private static final double[] BOUNDS_MILLIS = ProxyCounters.boundsMillis();
   private static final Labels LISTENER = Labels.of("envoy_listener_address", "0.0.0.0_8080");
@@ -91,7 +78,7 @@ final class EnvoyListenerMetrics {
   static void collect(MetricWriter page, ServiceServer server) {
     page.flag(LIVE, true);
     page.count(UPTIME, server.uptimeNanos() / SimTime.SECOND);
-    if (page.sink().needsAny(TRAFFIC)) {
+    if (TRAFFIC.isNeededBy(page.sink())) {
       collectConnections(page, server.connections().downstream());
       collectRequests(page, server.node());
     }

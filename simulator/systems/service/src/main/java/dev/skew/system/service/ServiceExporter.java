@@ -1,6 +1,7 @@
 package dev.skew.system.service;
 
 import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.exporter.MetricGroup;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.exporter.ProcessMetrics;
 import dev.skew.observe.telemetry.Exporter;
@@ -15,7 +16,6 @@ import dev.skew.world.service.CircuitBreaker;
 import dev.skew.world.service.Dependency;
 import dev.skew.world.service.ServiceGraph;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -25,29 +25,27 @@ import java.util.Map;
  */
 final class ServiceExporter implements Exporter {
 
+  private static final MetricGroup BREAKER = new MetricGroup();
+
   static final Metric BREAKER_STATE =
-      Metric.gauge(
+      BREAKER.gauge(
           "resilience4j_circuitbreaker_state", "Circuit breaker state; 1 for the current state.");
   static final Metric BREAKER_RATE =
-      Metric.gauge(
+      BREAKER.gauge(
           "resilience4j_circuitbreaker_failure_rate",
           "Failure rate in percent; -1 until the minimum number of calls is reached.");
   static final Metric BREAKER_BUFFERED =
-      Metric.gauge(
+      BREAKER.gauge(
           "resilience4j_circuitbreaker_buffered_calls",
           "Number of calls in the sliding window, by outcome.");
   static final Metric BREAKER_CALLS =
-      Metric.counter(
+      BREAKER.counter(
           "resilience4j_circuitbreaker_calls_seconds_count",
           "Total number of completed calls, by outcome.");
   static final Metric BREAKER_NOT_PERMITTED =
-      Metric.counter(
+      BREAKER.counter(
           "resilience4j_circuitbreaker_not_permitted_calls_total",
           "Total number of calls rejected by the circuit breaker.");
-
-  /** A scrape skips them together if nothing reads them. */
-  private static final List<Metric> BREAKER =
-      List.of(BREAKER_STATE, BREAKER_RATE, BREAKER_BUFFERED, BREAKER_CALLS, BREAKER_NOT_PERMITTED);
 
   private static final String[] STATES = {
     "closed", "open", "half_open", "disabled", "forced_open", "metrics_only"
@@ -104,8 +102,8 @@ final class ServiceExporter implements Exporter {
     if (server.node().dependencies().isEmpty()) {
       return;
     }
-    boolean needsProxy = page.sink().needsAny(EnvoyClusterMetrics.ALL);
-    boolean needsBreaker = page.sink().needsAny(BREAKER);
+    boolean needsProxy = EnvoyClusterMetrics.ALL.isNeededBy(page.sink());
+    boolean needsBreaker = BREAKER.isNeededBy(page.sink());
     for (Dependency dependency : server.node().dependencies()) {
       String name = dependency.settings().name().to();
       Callee callee = callees.computeIfAbsent(name, Callee::new);

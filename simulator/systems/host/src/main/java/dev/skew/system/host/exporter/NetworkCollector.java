@@ -1,5 +1,6 @@
 package dev.skew.system.host.exporter;
 
+import dev.skew.observe.exporter.MetricGroup;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;

@@ -1,6 +1,7 @@
 package dev.skew.system.kubernetes.metrics;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.exporter.FilteredSink;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.exporter.MetricWriter;
 import dev.skew.observe.telemetry.Labels;
@@ -52,7 +53,7 @@ final class CadvisorMetrics implements ScrapeEndpoint {
 
   @Override
   public void collect(MetricSink sink) {
-    MetricWriter page = new MetricWriter(new DemandedSink(sink));
+    MetricWriter page = new MetricWriter(FilteredSink.demandedBy(sink));
     page.count(CORES, kubelet.host().spec().cores());
     page.count(MEMORY, kubelet.host().spec().memoryBytes());
     collect(page, /* withPast= */ true);
@@ -60,7 +61,7 @@ final class CadvisorMetrics implements ScrapeEndpoint {
 
   @Override
   public void collectRecent(MetricSink sink) {
-    collect(new MetricWriter(new DemandedSink(sink)), /* withPast= */ false);
+    collect(new MetricWriter(FilteredSink.demandedBy(sink)), /* withPast= */ false);
   }
 
   private void collect(MetricWriter page, boolean withPast) {

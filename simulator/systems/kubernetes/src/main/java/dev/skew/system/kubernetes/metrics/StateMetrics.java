@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes.metrics;
 
+import dev.skew.observe.exporter.FilteredSink;
 import dev.skew.observe.history.ScheduledMetrics;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.MetricSink;
@@ -125,7 +126,7 @@ final class StateMetrics implements ScrapeEndpoint {
       cache = new HashMap<>();
       kinds().forEach(kind -> refresh(kind, before));
     }
-    MetricSink demanded = new DemandedSink(sink);
+    MetricSink demanded = FilteredSink.demandedBy(sink);
     pages.forEach(page -> page.writeTo(demanded));
   }
 

@@ -1,4 +1,4 @@
-package dev.skew.system.host.exporter;
+package dev.skew.observe.exporter;
 
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
@@ -15,6 +15,10 @@ public final class MetricGroup {
 
   public Metric counter(String name, String help) {
     return add(Metric.counter(name, help));
+  }
+
+  public Metric histogram(String name, String help) {
+    return add(Metric.histogram(name, help));
   }
 
   public Metric untyped(String name, String help) {
