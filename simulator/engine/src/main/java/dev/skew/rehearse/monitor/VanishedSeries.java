@@ -25,8 +25,7 @@ record VanishedSeries(Monitoring monitoring, long fromNanos, long toNanos) {
         edge == Expectation.Edge.ALWAYS
             ? "min_over_time(up[%dms]) == 0".formatted(lengthMillis(fromNanos))
             : "up == 0";
-    return ExprTrees.walk(query)
-        .flatMap(each -> each instanceof Expr.VectorSelector it ? Stream.of(it) : Stream.empty())
+    return ExprTrees.walk(query, Expr.VectorSelector.class)
         .filter(selector -> !selector.metric().isEmpty() && !selector.metric().equals("up"))
         .flatMap(selector -> suppliersAmong(down, selector))
         .findFirst()
@@ -39,11 +38,8 @@ record VanishedSeries(Monitoring monitoring, long fromNanos, long toNanos) {
 
   /** A sum or a count shows that a series is missing, and so does the lower limit of a maximum. */
   private static boolean needsEverySeries(Expr query, Condition condition) {
-    return ExprTrees.walk(query)
-        .noneMatch(
-            each ->
-                each instanceof Expr.Aggregate aggregate
-                    && toleratesGaps(aggregate.operator(), condition));
+    return ExprTrees.walk(query, Expr.Aggregate.class)
+        .noneMatch(each -> toleratesGaps(each.operator(), condition));
   }
 
   private static boolean toleratesGaps(AggregateOperator operator, Condition condition) {
