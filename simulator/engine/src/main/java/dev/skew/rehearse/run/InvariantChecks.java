@@ -1,5 +1,6 @@
 package dev.skew.rehearse.run;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
@@ -235,11 +236,7 @@ final class InvariantChecks {
   }
 
   private static Invariant invariant(Violation violation) {
-    for (Invariant invariant : Invariant.values()) {
-      if (invariant.label().equals(violation.invariant())) {
-        return invariant;
-      }
-    }
-    throw new AssertionError("no invariant " + violation.invariant());
+    return Keyword.find(Invariant.values(), violation.invariant())
+        .orElseThrow(() -> new AssertionError("no invariant " + violation.invariant()));
   }
 }

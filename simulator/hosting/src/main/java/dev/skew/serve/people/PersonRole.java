@@ -1,7 +1,6 @@
 package dev.skew.serve.people;
 
 import dev.skew.kernel.text.Keyword;
-import java.util.stream.Stream;
 
 /**
  * What a person may do on a server. Each role includes those before it. Its label is its name in
@@ -21,9 +20,7 @@ public enum PersonRole implements Keyword {
    * @throws IllegalArgumentException if there is none
    */
   public static PersonRole of(String label) {
-    return Stream.of(values())
-        .filter(each -> each.label().equals(label))
-        .findFirst()
+    return Keyword.find(values(), label)
         .orElseThrow(
             () ->
                 new IllegalArgumentException(

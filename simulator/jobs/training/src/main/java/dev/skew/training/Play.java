@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,9 +123,7 @@ public record Play(
         json.required("drill").asText(),
         json.hasNonNull("seed") ? json.get("seed").asLong() : null,
         json.hasNonNull("cause") ? json.get("cause").asText() : "",
-        Stream.of(Result.values())
-            .filter(each -> each.label().equals(result))
-            .findFirst()
+        Keyword.find(Result.values(), result)
             .orElseThrow(() -> new IllegalArgumentException("unknown result " + result)),
         json.path("reasons").valueStream().map(JsonNode::asText).toList(),
         json.hasNonNull("score") ? json.get("score").toString() : null);

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 
 /** The shell commands for the incident channel and the roles. They take no virtual time. */
 enum RoomTool implements Keyword {
@@ -35,7 +34,7 @@ enum RoomTool implements Keyword {
   }
 
   static Optional<RoomTool> named(String name) {
-    return Stream.of(values()).filter(each -> each.label().equals(name)).findFirst();
+    return Keyword.find(values(), name);
   }
 
   /** In a solo drill, only stakeholders write. */

@@ -24,9 +24,7 @@ public enum PropertyKind implements Keyword {
 
   /** Throws an {@link IllegalArgumentException} if no kind has this label. */
   public static PropertyKind parse(String label) {
-    return Arrays.stream(values())
-        .filter(each -> each.label().equals(label))
-        .findFirst()
+    return Keyword.find(values(), label)
         .orElseThrow(
             () ->
                 new IllegalArgumentException(

@@ -1,6 +1,7 @@
 package dev.skew.incidents.document;
 
 import dev.skew.incidents.source.NamedFile;
+import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.incident.draft.Draft;
 import dev.skew.rehearse.incident.impact.Topic;
 import dev.skew.rehearse.incident.metrics.Analysis;
@@ -113,7 +114,7 @@ public record Edits(
   private static Topic topic(String label) {
     String labels = Stream.of(Topic.values()).map(Topic::label).collect(Collectors.joining(", "));
     String problem = "answers: unknown topic '%s'; expected one of %s".formatted(label, labels);
-    var topic = Stream.of(Topic.values()).filter(each -> each.label().equals(label)).findFirst();
+    var topic = Keyword.find(Topic.values(), label);
     return topic.orElseThrow(() -> new BadInputException(problem));
   }
 

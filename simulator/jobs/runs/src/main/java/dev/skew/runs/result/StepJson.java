@@ -1,11 +1,11 @@
 package dev.skew.runs.result;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.rehearse.scenario.StepRole;
 import dev.skew.rehearse.simulation.StepResult;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,16 +40,10 @@ public record StepJson(
   public StepResult toResult() {
     return new StepResult(
         name,
-        Stream.of(StepRole.values())
-            .filter(it -> it.label().equals(role))
-            .findFirst()
-            .orElseThrow(),
+        Keyword.find(StepRole.values(), role).orElseThrow(),
         text,
         command,
-        Stream.of(StepResult.Status.values())
-            .filter(it -> it.label().equals(status))
-            .findFirst()
-            .orElseThrow(),
+        Keyword.find(StepResult.Status.values(), status).orElseThrow(),
         StepResult.Times.NONE,
         Optional.ofNullable(recorded).map(Instant::parse),
         Optional.ofNullable(simulated).map(Instant::parse),

@@ -7,7 +7,6 @@ import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.shell.ShellAnswer;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The shell commands of a live drill. */
 public enum DrillTool implements Keyword {
@@ -28,7 +27,7 @@ public enum DrillTool implements Keyword {
   }
 
   public static Optional<DrillTool> named(String name) {
-    return Stream.of(values()).filter(each -> each.label().equals(name)).findFirst();
+    return Keyword.find(values(), name);
   }
 
   public String description() {

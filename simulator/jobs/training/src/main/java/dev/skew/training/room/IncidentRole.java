@@ -2,7 +2,6 @@ package dev.skew.training.room;
 
 import dev.skew.kernel.text.Keyword;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A job in an incident response. It restricts no command. The journal stores the names. */
 public enum IncidentRole implements Keyword {
@@ -11,7 +10,7 @@ public enum IncidentRole implements Keyword {
   COMMUNICATOR;
 
   public static Optional<IncidentRole> named(String label) {
-    return Stream.of(values()).filter(each -> each.label().equals(label)).findFirst();
+    return Keyword.find(values(), label);
   }
 
   /** Whether only one person has it at a time. */

@@ -1,5 +1,6 @@
 package dev.skew.system.host;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.NodeFault.Lie;
 import dev.skew.world.fault.NodeSelector;
@@ -88,8 +89,7 @@ final class ByzantineFault {
     }
     Set<Untruth> kinds = EnumSet.noneOf(Untruth.class);
     for (String word : text.split(",", -1)) {
-      Optional<Untruth> found =
-          Arrays.stream(Untruth.values()).filter(kind -> kind.label().equals(word)).findFirst();
+      Optional<Untruth> found = Keyword.find(Untruth.values(), word);
       if (found.isEmpty()) {
         throw new IllegalArgumentException(
             "must be a comma-separated list of %s, or %s, got %s"

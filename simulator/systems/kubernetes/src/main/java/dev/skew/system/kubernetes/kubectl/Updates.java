@@ -1,5 +1,6 @@
 package dev.skew.system.kubernetes.kubectl;
 
+import dev.skew.kernel.text.Keyword;
 import dev.skew.kernel.text.YamlData;
 import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.Options;
@@ -11,7 +12,6 @@ import dev.skew.system.kubernetes.fault.KubeAction;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The commands that change fields of any object: scale, patch, label and annotate. */
 record Updates(ApiClient client) {
@@ -54,9 +54,7 @@ record Updates(ApiClient client) {
     Arguments args = request().args();
     String typed = args.value("--type", "strategic");
     KubeAction.PatchType type =
-        Stream.of(KubeAction.PatchType.values())
-            .filter(each -> each.label().equals(typed))
-            .findFirst()
+        Keyword.find(KubeAction.PatchType.values(), typed)
             .orElseThrow(
                 () ->
                     KubectlException.error(

@@ -1,6 +1,7 @@
 package dev.skew.system.postgres.psql;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.kernel.text.Keyword;
 import dev.skew.system.postgres.engine.Database;
 import dev.skew.system.postgres.engine.Role;
 import java.util.List;
@@ -36,7 +37,7 @@ final class Identifiers {
   }
 
   static Optional<Role> role(String name) {
-    return Stream.of(Role.values()).filter(each -> each.label().equals(name)).findFirst();
+    return Keyword.find(Role.values(), name);
   }
 
   static int of(Role role) {
