@@ -21,19 +21,30 @@ record VanishedSeries(Monitoring monitoring, long fromNanos, long toNanos) {
     if (edge == Expectation.Edge.ANY || !needsEverySeries(query, condition)) {
       return Optional.empty();
     }
-    String down =
-        edge == Expectation.Edge.ALWAYS
-            ? "min_over_time(up[%dms]) == 0".formatted(lengthMillis(fromNanos))
-            : "up == 0";
     return ExprTrees.walk(query, Expr.VectorSelector.class)
         .filter(selector -> !selector.metric().isEmpty() && !selector.metric().equals("up"))
-        .flatMap(selector -> suppliersAmong(down, selector))
+        .flatMap(selector -> suppliersAmong(failedTargets(selector, edge), selector))
         .findFirst()
         .map(
             instance ->
                 Caveat.inconclusive(
                     "the query lacked the series of %s, whose scrapes failed".formatted(instance),
                     "select the other instances, or count the series with sum"));
+  }
+
+  /**
+   * A query for the targets whose failure matters. A window that starts after a failure is about
+   * the remaining targets, unless the metric says whether a server is up, as {@code mysql_up} does.
+   */
+  private String failedTargets(Expr.VectorSelector selector, Expectation.Edge edge) {
+    long windowMillis = lengthMillis(fromNanos);
+    String failed =
+        edge == Expectation.Edge.ALWAYS
+            ? "min_over_time(up[%dms]) == 0".formatted(windowMillis)
+            : "up == 0";
+    return selector.metric().endsWith("_up")
+        ? failed
+        : "%s unless up offset %dms == 0".formatted(failed, windowMillis);
   }
 
   /** A sum or a count shows that a series is missing, and so does the lower limit of a maximum. */

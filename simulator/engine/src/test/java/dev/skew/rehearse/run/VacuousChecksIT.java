@@ -188,6 +188,7 @@ class VacuousChecksIT {
           mysql_up                            | continuous: true | UNDECIDED
           min(mysql_up)                       | edge: end        | UNDECIDED
           'mysql_up{instance=~"mysql-0.*"}'   | continuous: true | PASSED
+          max(mysql_global_variables_read_only * 0 + 1) | edge: end | UNDECIDED
           sum(mysql_up)                       | edge: end        | PASSED
           """)
   void aSeriesThatVanishedWithItsTargetMeetsNoExpectation(
