@@ -45,7 +45,8 @@ final class QueryServer implements AutoCloseable {
 
   private HttpResponse respond(HttpRequest request) {
     ApiHttpResponse result =
-        queries.handle("GET", "query_range", request.getUri().query().toMultiMap());
+        queries.handle(
+            "GET", "query_range", request.getUri().query().toMultiMap(), /* lintsRules= */ true);
     return HttpResponse.create()
         .withStatus(result.status())
         .withEntity(ContentTypes.APPLICATION_JSON, result.body());

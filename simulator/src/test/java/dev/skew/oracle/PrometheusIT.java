@@ -108,7 +108,8 @@ class PrometheusIT {
   /** Both read the same file, since OpenMetrics has no stale markers. */
   private static TimeSeriesStore read(Path dump) throws IOException, OpenMetricsException {
     try (BufferedReader in = Files.newBufferedReader(dump)) {
-      return OpenMetricsReader.read(dump.toString(), in);
+      return OpenMetricsReader.read(
+          dump.toString(), in, new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS));
     }
   }
 

@@ -72,12 +72,8 @@ public final class PrometheusApi {
    *
    * @param path the decoded path after {@code /api/v1/}
    * @param parameters the query and form parameters
+   * @param lintsRules whether a list of rules has their lint notes
    */
-  public ApiHttpResponse handle(String method, String path, Map<String, List<String>> parameters) {
-    return handle(method, path, parameters, /* lintsRules= */ true);
-  }
-
-  /** Answers a request, with or without the lint notes of rules. */
   public ApiHttpResponse handle(
       String method, String path, Map<String, List<String>> parameters, boolean lintsRules) {
     Endpoint endpoint = !lintsRules && path.equals("rules") ? plainRules : endpoint(path);

@@ -36,13 +36,16 @@ class ProfileApiTest {
         new PrometheusApi(
             monitoring, ClockMap.absolute(), () -> monitoring.millisAt(0), QueryLimits.DEFAULT);
 
-    assertThat(api.handle("GET", "targets", Map.of()).body())
+    assertThat(api.handle("GET", "targets", Map.of(), /* lintsRules= */ true).body())
         .asString(UTF_8)
         .contains("\"scrapeInterval\":\"20s\"", "http://etcd-0:2379/metrics", "renamed");
     // Prometheus 2 includes the start of a range.
     assertThat(
             api.handle(
-                    "GET", "query", Map.of("query", List.of("count_over_time(vector(1)[1m:1m])")))
+                    "GET",
+                    "query",
+                    Map.of("query", List.of("count_over_time(vector(1)[1m:1m])")),
+                    /* lintsRules= */ true)
                 .body())
         .asString(UTF_8)
         .contains(",\"2\"]");

@@ -96,7 +96,7 @@ final class PrometheusApiFixture {
             .add(decoded(pair[1]));
       }
     }
-    return api.handle(parts[0], decoded(parts[1]), parameters);
+    return api.handle(parts[0], decoded(parts[1]), parameters, /* lintsRules= */ true);
   }
 
   private static String decoded(String text) {

@@ -47,17 +47,11 @@ public final class OpenMetricsReader {
   }
 
   /**
-   * Reads text into a store with unlimited retention.
+   * Reads a text into a store, and returns that store.
    *
    * @param file the file name for error messages
    * @throws OpenMetricsException with the first problems, each with line and column
    */
-  public static TimeSeriesStore read(String file, BufferedReader text)
-      throws IOException, OpenMetricsException {
-    return read(file, text, new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS));
-  }
-
-  /** Reads a text into the given store, and returns that store. */
   public static TimeSeriesStore read(String file, BufferedReader text, TimeSeriesStore into)
       throws IOException, OpenMetricsException {
     OpenMetricsReader reader = new OpenMetricsReader(file, into);

@@ -50,10 +50,6 @@ public final class Pager {
     default void onResumed(Labels alert, String receiver, long atMillis) {}
   }
 
-  public Pager(Routing routing) {
-    this(routing, Downtime.NONE, Listener.NONE);
-  }
-
   Pager(Routing routing, Downtime downtime, Listener listener) {
     this.routing = routing;
     this.downtime = downtime;

@@ -81,7 +81,10 @@ class OpenMetricsReaderTest {
   }
 
   private static TimeSeriesStore read(String text) throws IOException, OpenMetricsException {
-    return OpenMetricsReader.read("a.om", new BufferedReader(new StringReader(text)));
+    return OpenMetricsReader.read(
+        "a.om",
+        new BufferedReader(new StringReader(text)),
+        new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS));
   }
 
   private static List<String> problems(String text) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.AlertState;
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
@@ -118,7 +119,8 @@ class PagerTest {
 
   @Test
   void doesNotNotifyWhileSilenced() throws BadFileException {
-    Pager pager = new Pager(Routing.read("am.yml", ONE_RECEIVER));
+    Pager pager =
+        new Pager(Routing.read("am.yml", ONE_RECEIVER), Downtime.NONE, Pager.Listener.NONE);
     pager.silence(new Silence(List.of(LabelMatcher.equal("alertname", "A")), 0, 100_000));
     fires(0, "alertname", "A");
     pager.receive(history.get(0));

@@ -50,7 +50,8 @@ class OpenMetricsSpec extends SeededProperties {
     forAll(stores) { store =>
       val dump = new java.lang.StringBuilder
       OpenMetricsDump.write(store, dump)
-      val read = OpenMetricsReader.read("dump", new BufferedReader(new StringReader(dump.toString)))
+      val lines = new BufferedReader(new StringReader(dump.toString))
+      val read = OpenMetricsReader.read("dump", lines, new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS))
 
       assert(content(read) == content(store), dump)
       assert(read.metrics == store.metrics)

@@ -32,10 +32,6 @@ public final class RaftWal implements WalDisk.Image<RaftWal.LogRecord> {
       @Nullable Snapshot snapshot,
       long keptEntries) {
 
-    static LogRecord of(HardState hardState, EntryList entries) {
-      return new LogRecord(hardState, entries, null, 0);
-    }
-
     static LogRecord of(Snapshot snapshot, long keptEntries) {
       return new LogRecord(null, EntryList.EMPTY, snapshot, keptEntries);
     }

@@ -34,8 +34,8 @@ class RaftWalTest {
   void lastHardStateWins() {
     HardState state = new HardState(3, new NodeId(0, "etcd-0"), 2);
 
-    wal.onDurable(LogRecord.of(new HardState(2, null, 1), EntryList.EMPTY));
-    wal.onDurable(LogRecord.of(state, EntryList.EMPTY));
+    wal.onDurable(new LogRecord(new HardState(2, null, 1), EntryList.EMPTY, null, 0));
+    wal.onDurable(new LogRecord(state, EntryList.EMPTY, null, 0));
     wal.onDurable(new LogRecord(null, entries(1, 3), null, 0));
 
     assertThat(wal.hardState()).isEqualTo(state);
