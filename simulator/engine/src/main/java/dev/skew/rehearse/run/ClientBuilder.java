@@ -28,17 +28,7 @@ import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Distributes a scenario's workloads evenly over its client nodes. */
-final class ClientBuilder {
-
-  private final Scenario scenario;
-  private final Seed seed;
-  private final Cluster cluster;
-
-  ClientBuilder(Scenario scenario, Seed seed, Cluster cluster) {
-    this.scenario = scenario;
-    this.seed = seed;
-    this.cluster = cluster;
-  }
+record ClientBuilder(Scenario scenario, Seed seed, Cluster cluster) {
 
   void build() {
     for (Topology.Node node : scenario.topology().withRole(Topology.CLIENT)) {

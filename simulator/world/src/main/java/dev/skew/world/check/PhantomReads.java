@@ -11,21 +11,10 @@ import java.util.Set;
 /**
  * Checks that no read, however stale, returns a value that was never written to its key or whose
  * write failed, or returns one write twice.
+ *
+ * @param duplicates receives the reads that return one write twice
  */
-final class PhantomReads implements Checker {
-
-  private final WriteLog log;
-  private final Findings phantoms;
-  private final Findings duplicates;
-
-  /**
-   * @param duplicates receives the reads that return one write twice
-   */
-  PhantomReads(WriteLog log, Findings phantoms, Findings duplicates) {
-    this.log = log;
-    this.phantoms = phantoms;
-    this.duplicates = duplicates;
-  }
+record PhantomReads(WriteLog log, Findings phantoms, Findings duplicates) implements Checker {
 
   @Override
   public void onCompleted(Invocation invocation, Completion completion) {

@@ -16,17 +16,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Resolves a selector to nodes, drawing randomly where it leaves a choice. */
-final class NodeSampler {
-
-  private final NodeSelector selector;
-  private final List<Member> members;
-  private final RandomSource random;
-
-  NodeSampler(NodeSelector selector, List<Member> members, RandomSource random) {
-    this.selector = selector;
-    this.members = members;
-    this.random = random;
-  }
+record NodeSampler(NodeSelector selector, List<Member> members, RandomSource random) {
 
   List<NodeId> sample(Optional<NodeId> leader) {
     List<NodeId> chosen = new ArrayList<>(choose(leader));

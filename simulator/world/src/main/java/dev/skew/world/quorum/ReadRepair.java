@@ -4,7 +4,7 @@ import dev.skew.world.quorum.StoreCounters.Counter;
 import dev.skew.world.quorum.StoreMessage.Cause;
 
 /** Writes the merged row of a read back to the replicas whose responses were stale. */
-final class ReadRepair {
+record ReadRepair(StoreContext context, Replica replica, CommitLog log) {
 
   /** The receiver stores the row for itself, and not as a hint for another replica. */
   private static final int NO_HINT = -1;
@@ -18,16 +18,6 @@ final class ReadRepair {
     Mode(Counter counter) {
       this.counter = counter;
     }
-  }
-
-  private final StoreContext context;
-  private final Replica replica;
-  private final CommitLog log;
-
-  ReadRepair(StoreContext context, Replica replica, CommitLog log) {
-    this.context = context;
-    this.replica = replica;
-    this.log = log;
   }
 
   /** Starts repairs whose acknowledgments the read awaits before it responds. */

@@ -29,13 +29,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** Studies versions of a rule set on one history. */
-public final class HistoryStudies {
+public record HistoryStudies(Adoption adoption, SearchPolicy policy, JobObserver observer) {
   /** Silence for less of the history says nothing about a rule. */
   private static final double MIN_TESTED_SHARE = 0.05;
-
-  private final Adoption adoption;
-  private final SearchPolicy policy;
-  private final JobObserver observer;
 
   /** A version of the rules, and whether other settings are to be recommended for it. */
   private record Version(Marking marking, Peers peers, Overlays overlays, boolean advises) {}
@@ -46,12 +42,6 @@ public final class HistoryStudies {
     static Finding of(Verdict verdict, RuleContext context) {
       return new Finding(verdict, context.marks(), context.writtenCard(), Optional.empty());
     }
-  }
-
-  public HistoryStudies(Adoption adoption, SearchPolicy policy, JobObserver observer) {
-    this.adoption = adoption;
-    this.policy = policy;
-    this.observer = observer;
   }
 
   public HistoryStudy withAdvice(RoutedBacktest routed) {

@@ -21,21 +21,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client protocol of services: an operation becomes a request whose id is stable across
  * retries.
+ *
+ * @param weight the mean number of real requests that an attempt stands for
  */
-final class ServiceProtocol implements ClientProtocol {
-
-  private final double weight;
-  private final RandomSource random;
-  private final Sampling sampling;
-
-  /**
-   * @param weight the mean number of real requests that an attempt stands for
-   */
-  ServiceProtocol(double weight, RandomSource random, Sampling sampling) {
-    this.sampling = sampling;
-    this.weight = weight;
-    this.random = random;
-  }
+record ServiceProtocol(double weight, RandomSource random, Sampling sampling)
+    implements ClientProtocol {
 
   @Override
   public Channel channel() {
