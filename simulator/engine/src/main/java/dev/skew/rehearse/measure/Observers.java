@@ -6,6 +6,7 @@ import dev.skew.rehearse.meter.FaultStarts;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
+import dev.skew.rehearse.monitor.Caveat;
 import dev.skew.rehearse.monitor.TelemetryMeters;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Probe;
@@ -270,14 +271,16 @@ public final class Observers implements StepObserver, HistoryObserver {
     List<Report.ExpectationResult> results =
         ofScenario.stream().map(each -> each.evaluate(stopped, atNanos, telemetry)).toList();
     telemetry.releaseAudit();
-    return results;
+    Caveat early = Caveat.note("partly tested: every window ends before the first fault");
+    return needsEvidence() && missesFaults()
+        ? results.stream().map(each -> each.met() ? early.applyTo(each) : each).toList()
+        : results;
   }
 
-  /** Whether there are expectations, and the window of each has ended by the first fault. */
-  public boolean missesFaults() {
+  /** Whether the window of each expectation has ended by the first fault. */
+  private boolean missesFaults() {
     long faultNanos = cluster.faultStarts().firstNanos().orElse(Long.MIN_VALUE);
-    return !evaluators.isEmpty()
-        && evaluators.stream().allMatch(each -> each.endNanos() <= faultNanos);
+    return evaluators.stream().allMatch(each -> each.endNanos() <= faultNanos);
   }
 
   private boolean needsEvidence() {

@@ -54,6 +54,7 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
             .findFirst()
             .map(alert -> Caveat.note(precedesFaults(alert) + ", so its pages do not count"));
     return paged.stream()
+        .filter(any -> fromNanos < monitoring.cluster().faultStarts().lastEndNanos().orElse(0))
         .filter(alert -> !standing.contains(alert) && timing.wasNeverInactive(alert))
         .findFirst()
         .map(TimingGate::neverInactive)

@@ -111,21 +111,10 @@ final class ExperimentCheck {
         .toList();
   }
 
-  /**
-   * Why the expectations of a run that has reached its end say nothing about its faults.
-   *
-   * @param missesFaults whether every window had ended when the first fault started
-   */
-  Optional<ExpectationResult> untestedFaults(boolean missesFaults) {
+  /** The result for a run that has reached its end without any of its optional faults. */
+  Optional<ExpectationResult> skippedFaults() {
     if (!ModelFeature.EVIDENCE_FOR_RESULTS.isIn(scenario.model())) {
       return Optional.empty();
-    }
-    if (missesFaults && scenario.story().steps().stream().noneMatch(StoryStep::isChecked)) {
-      return Optional.of(
-          undecided(
-              "an expectation covers a fault",
-              CheckResult.inconclusive(
-                  "every window ends before the first fault", "move a window to the fault")));
     }
     List<StoryStep> faults =
         scenario.story().steps().stream()

@@ -353,7 +353,7 @@ public final class Run implements AutoCloseable {
     if (!stopped && !isEndedByListener && atNanos < scenario.duration().toNanos()) {
       experiment.earlyStop(atNanos, invariants.areEnforced()).ifPresent(results::add);
     } else if (!stopped) {
-      experiment.untestedFaults(observers.missesFaults()).ifPresent(results::add);
+      experiment.skippedFaults().ifPresent(results::add);
     }
     boolean met = results.stream().noneMatch(Report.ExpectationResult::failsTheRun);
     Map<String, Number> measures = observers.measures(atNanos);

@@ -35,7 +35,7 @@ class TelemetryMetersIT {
       groups:
         - name: own
           rules:
-            - { alert: AnybodyThere, expr: 'up{job="etcd"} == 1' }
+            - { alert: CutOff, expr: 'etcd_server_has_leader == 0' }
       """;
 
   @Test
@@ -69,7 +69,7 @@ class TelemetryMetersIT {
 
   @Test
   void listenerRulesReplaceTheBuiltInOnes() throws BadFileException {
-    RunRequest request = request("{ alert: AnybodyThere }");
+    RunRequest request = request("{ alert: CutOff }");
     Monitoring own =
         new Monitoring(request, RuleFile.read("own.yml", RULES, RuleFile.Dialect.DEFAULT).groups());
 

@@ -210,7 +210,6 @@ class VacuousChecksIT {
           value: 50%                        | PASSED
           value: 30%, continuous: true, start: 10s | UNDECIDED
           value: 100%, continuous: true     | FAILED
-          value: 99%, end: 1m               | UNDECIDED
           value: 99%, edge: any             | UNDECIDED
           value: 99%, edge: any, start: 150s | PASSED
           """)
@@ -218,6 +217,18 @@ class VacuousChecksIT {
     String succeeds = expect("measure: request-success, comparator: at-least, " + keys);
 
     assertThat(verdictOf(SHOP + CRASH + succeeds)).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1m, true", "61s, false"})
+  void aResultSaysIfEveryWindowMissesTheFaults(String end, boolean isEarly) {
+    String succeeds =
+        expect("measure: request-success, comparator: at-least, value: 9%, end: " + end);
+
+    Report report = TestScenarios.simulate(SHOP + CRASH + succeeds);
+
+    assertThat(report.expectations().get(0).detail().contains("before the first fault"))
+        .isEqualTo(isEarly);
   }
 
   @ParameterizedTest
