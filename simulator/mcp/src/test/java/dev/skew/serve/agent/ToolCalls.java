@@ -1,6 +1,5 @@
 package dev.skew.serve.agent;
 
-
 import dev.skew.kernel.text.JsonText;
 import dev.skew.training.exam.Refusal;
 import java.util.Map;

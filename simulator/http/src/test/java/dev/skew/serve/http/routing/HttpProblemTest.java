@@ -1,6 +1,5 @@
 package dev.skew.serve.http.routing;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
