@@ -91,7 +91,6 @@ public final class Search {
   /**
    * Runs a search.
    *
-   * @param scenario parsed from the request's text
    * @param shouldContinue called periodically with the partial result; false stops the search
    * @throws BadInputException if no schedule can violate a property, or one is violated without
    *     faults

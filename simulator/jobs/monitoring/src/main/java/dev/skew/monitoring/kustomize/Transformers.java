@@ -120,7 +120,7 @@ record Transformers(ConfigFile settings) {
                 .map(each -> ":" + each.text())
                 .or(() -> entry.part("digest").map(each -> "@" + each.text()))
                 .orElse(image.substring(name.length()));
-        return map.with("image", (entry.textOr("newName", name)) + tag);
+        return map.with("image", entry.textOr("newName", name) + tag);
       }
     }
     return container;

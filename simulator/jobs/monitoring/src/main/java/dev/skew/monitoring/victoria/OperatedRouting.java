@@ -39,7 +39,6 @@ final class OperatedRouting {
   private final List<Manifest> resources;
   private final List<Operated> all = new ArrayList<>();
   private final List<Unselected> unselected = new ArrayList<>();
-  private final List<Objection> objections;
 
   private record Operated(Manifest resource, Alertmanager alertmanager) {}
 
@@ -50,7 +49,6 @@ final class OperatedRouting {
       List<Objection> objections) {
     this.deployment = deployment;
     this.selection = selection;
-    this.objections = objections;
     this.alertmanagers = alertmanagers;
     this.resources = selection.all("VMAlertmanager");
     for (Manifest server : resources) {
