@@ -84,8 +84,7 @@ public final class Observers implements StepObserver, HistoryObserver {
   /** Null if the report has no measures. */
   private final @Nullable DegradationMeter degradation;
 
-  /** When the latest acknowledged write was sent. */
-  private long lastWriteNanos = -1;
+  private final List<WindowDoubts> doubtsNeedingWrites = new ArrayList<>();
 
   private final boolean tracksRecovery;
   private final AuditTrail audit = new AuditTrail();
@@ -373,7 +372,9 @@ public final class Observers implements StepObserver, HistoryObserver {
   public void onCompleted(Invocation invocation, Completion completion) {
     boolean isUsers = cluster.isFromWorkload(invocation);
     if (completion.outcome() == Outcome.OK && invocation.operation().isWrite()) {
-      lastWriteNanos = Math.max(lastWriteNanos, invocation.invokedNanos());
+      for (int i = 0; i < doubtsNeedingWrites.size(); i++) {
+        doubtsNeedingWrites.get(i).onAcknowledgedWrite(invocation);
+      }
     }
     if (isUsers) {
       cluster.faultStarts().onCompleted(invocation, completion);
@@ -427,7 +428,11 @@ public final class Observers implements StepObserver, HistoryObserver {
           Objects.requireNonNullElse(factory.of(probe.type(), WorkloadScope.ALL), UNUSED));
     }
     if (needsEvidence()) {
-      evaluator.qualifyWith(new WindowDoubts(evaluator, cluster, () -> lastWriteNanos)::caveat);
+      WindowDoubts doubts = new WindowDoubts(evaluator, cluster);
+      evaluator.qualifyWith(doubts::caveat);
+      if (doubts.needsWrites()) {
+        doubtsNeedingWrites.add(doubts);
+      }
     }
     if (expectation.probe() instanceof Probe.OfEvent probe) {
       EventDoubt.of(probe, cluster)

@@ -8,21 +8,24 @@ import dev.skew.rehearse.scenario.Expectation.Edge;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Deployment;
 import dev.skew.rehearse.simulation.LedgerSource;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Invocation;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Finds the reasons for which a met expectation says less than it seems to, at the end of its
  * window.
- *
- * @param lastWriteNanos when the latest acknowledged write was sent; negative before the first
  */
-record WindowDoubts(ExpectationEvaluator evaluator, Cluster cluster, LongSupplier lastWriteNanos) {
+final class WindowDoubts {
 
   private static final int MAX_LISTED = 3;
 
@@ -37,6 +40,28 @@ record WindowDoubts(ExpectationEvaluator evaluator, Cluster cluster, LongSupplie
           Measure.STALE_READ_SHARE,
           Measure.STALE_READ_AGE);
 
+  private final ExpectationEvaluator evaluator;
+  private final Cluster cluster;
+
+  /** When the latest acknowledged write in scope was sent, by the server that it was sent to. */
+  private final Map<NodeId, Long> lastWriteNanos = new HashMap<>(); // order has no effect
+
+  WindowDoubts(ExpectationEvaluator evaluator, Cluster cluster) {
+    this.evaluator = evaluator;
+    this.cluster = cluster;
+  }
+
+  /** Whether the expectation proves nothing without writes, so that it must be told of them. */
+  boolean needsWrites() {
+    return isUpperBoundOn(NEEDING_WRITES);
+  }
+
+  void onAcknowledgedWrite(Invocation write) {
+    if (evaluator.includes(write)) {
+      lastWriteNanos.merge(write.node(), write.invokedNanos(), Math::max);
+    }
+  }
+
   Optional<Caveat> caveat() {
     return metBeforeFault().or(this::averaged).or(this::withoutWrites).or(this::stoppedReplicas);
   }
@@ -50,10 +75,11 @@ record WindowDoubts(ExpectationEvaluator evaluator, Cluster cluster, LongSupplie
 
   private Optional<Caveat> metBeforeFault() {
     boolean isEarly = evaluator.shownNanos() < faultNanos().orElse(-1);
+    if (expectation().span().edge() != Edge.ANY || !isEarly) {
+      return Optional.empty();
+    }
     return Optional.of(
-            Caveat.inconclusive(
-                "it held before the first fault", "start the window after that fault"))
-        .filter(any -> expectation().span().edge() == Edge.ANY && isEarly);
+        Caveat.inconclusive("it held before the first fault", "start the window after that fault"));
   }
 
   /** A share of all operations so far changes too slowly to show an outage. */
@@ -64,32 +90,55 @@ record WindowDoubts(ExpectationEvaluator evaluator, Cluster cluster, LongSupplie
         measure != null
             && measure.unit() == Measure.Unit.SHARE
             && evaluator.meter().followsCompletions();
+    if (!isAverage || expectation().span().edge() != Edge.ALWAYS || limit <= 0 || limit >= 1) {
+      return Optional.empty();
+    }
     return Optional.of(
-            Caveat.inconclusive(
-                "the share is an average since the start of the window, which can hide an outage",
-                "remove continuous and narrow the window, or expect degraded-time"))
-        .filter(any -> isAverage && expectation().span().edge() == Edge.ALWAYS)
-        .filter(any -> 0 < limit && limit < 1);
+        Caveat.inconclusive(
+            "the share is an average since the start of the window, which can hide an outage",
+            "remove continuous and narrow the window, or expect degraded-time"));
   }
 
   private Optional<Caveat> withoutWrites() {
-    return Optional.of(
-            Caveat.inconclusive(
-                "no write was acknowledged after the first fault",
-                "let a workload write during the fault"))
-        .filter(any -> isUpperBoundOn(NEEDING_WRITES))
-        .filter(any -> lastWriteNanos.getAsLong() < faultNanos().orElse(Long.MIN_VALUE));
+    OptionalLong faultNanos = faultNanos();
+    if (!needsWrites() || faultNanos.isEmpty()) {
+      return Optional.empty();
+    }
+    if (lastWriteTo(lastWriteNanos.keySet()).orElse(-1) < faultNanos.getAsLong()) {
+      return Optional.of(
+          Caveat.inconclusive(
+              "no write was acknowledged after the first fault",
+              "let a workload write during the fault"));
+    }
+    return replicatedStores()
+        .filter(
+            store -> lastWriteTo(store.members()).orElse(Long.MAX_VALUE) < faultNanos.getAsLong())
+        .findFirst()
+        .map(
+            store ->
+                Caveat.inconclusive(
+                    store.system().name() + " acknowledged no write after the first fault",
+                    "let a workload write to it during the fault, or name another workload"));
+  }
+
+  private OptionalLong lastWriteTo(Collection<NodeId> servers) {
+    return servers.stream()
+        .filter(lastWriteNanos::containsKey)
+        .mapToLong(lastWriteNanos::get)
+        .max();
+  }
+
+  private Stream<Deployment> replicatedStores() {
+    WorkloadScope scope = WorkloadScope.of(cluster.scenario(), expectation().workload());
+    return MeterFactory.systemsIn(scope, cluster).stream()
+        .filter(system -> system instanceof LedgerSource && system.members().size() > 1);
   }
 
   private Optional<Caveat> stoppedReplicas() {
     if (!isUpperBoundOn(OF_RUNNING_REPLICAS)) {
       return Optional.empty();
     }
-    WorkloadScope scope = WorkloadScope.of(cluster.scenario(), expectation().workload());
-    return MeterFactory.systemsIn(scope, cluster).stream()
-        .filter(system -> system instanceof LedgerSource && system.members().size() > 1)
-        .flatMap(store -> stoppedAmong(store.members()).stream())
-        .findFirst();
+    return replicatedStores().flatMap(store -> stoppedAmong(store.members()).stream()).findFirst();
   }
 
   private Optional<Caveat> stoppedAmong(List<NodeId> servers) {

@@ -10,6 +10,7 @@ import dev.skew.world.workload.Completion;
 import dev.skew.world.workload.Invocation;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -23,8 +24,16 @@ public final class FaultStarts {
   /** Fewer failures in a row at one node may be background errors. */
   private static final int FAILURES_OF_OUTAGE = 3;
 
+  /**
+   * Two times without an outage. An alert that is active from the first to the second is no
+   * reaction to one.
+   */
+  public record HealthyTimes(long firstNanos, long secondNanos) {}
+
   private final Map<NodeId, Integer> failuresInARow = new HashMap<>(); // order has no effect
   private boolean hasServed;
+  private OptionalLong firstOutageNanos = OptionalLong.empty();
+  private Optional<HealthyTimes> healthyTimes = Optional.empty();
   private boolean isFirstDecided;
   private OptionalLong lastActionNanos = OptionalLong.empty();
   private OptionalLong firstNanos = OptionalLong.empty();
@@ -45,6 +54,9 @@ public final class FaultStarts {
     if (isDisruptive(fault)) {
       lastNanos = OptionalLong.of(atNanos);
       decideFirst(lastNanos);
+      if (healthyTimes.isEmpty() && firstOutageNanos.isPresent()) {
+        healthyTimes = Optional.of(new HealthyTimes(firstOutageNanos.getAsLong(), atNanos));
+      }
     } else if (areClientsFailing()) {
       decideFirst(OptionalLong.empty());
     } else if (fault.holdsDown()) {
@@ -65,8 +77,13 @@ public final class FaultStarts {
       return;
     }
     failuresInARow.merge(invocation.node(), 1, Integer::sum);
-    if (hasServed && lastActionNanos.isPresent() && areClientsFailing()) {
+    if (!hasServed || !areClientsFailing()) {
+      return;
+    }
+    if (lastActionNanos.isPresent()) {
       decideFirst(lastActionNanos);
+    } else if (firstOutageNanos.isEmpty()) {
+      firstOutageNanos = OptionalLong.of(invocation.invokedNanos());
     }
   }
 
@@ -78,6 +95,7 @@ public final class FaultStarts {
     if (!isFirstDecided) {
       isFirstDecided = true;
       firstNanos = nanos;
+      nanos.ifPresent(atNanos -> healthyTimes = Optional.of(new HealthyTimes(atNanos, atNanos)));
     }
   }
 
@@ -95,6 +113,14 @@ public final class FaultStarts {
    */
   public OptionalLong firstNanos() {
     return firstNanos;
+  }
+
+  /**
+   * Both times are the start of the first fault. If an operator repaired an earlier outage, they
+   * are the start of that outage and the start of the next fault.
+   */
+  public Optional<HealthyTimes> healthyTimes() {
+    return healthyTimes;
   }
 
   public OptionalLong lastNanos() {

@@ -2,8 +2,10 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.observe.alert.AlertEpisode;
+import dev.skew.rehearse.meter.FaultStarts.HealthyTimes;
 import dev.skew.rehearse.simulation.Alarm;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -18,14 +20,15 @@ public record AlertTiming(Monitoring monitoring) {
    * Their firing says nothing about the faults, as with an inverted comparison.
    */
   public Set<String> standingAlerts() {
-    OptionalLong faultNanos = monitoring.cluster().faultStarts().firstNanos();
-    if (faultNanos.isEmpty()) {
+    Optional<HealthyTimes> healthy = monitoring.cluster().faultStarts().healthyTimes();
+    if (healthy.isEmpty()) {
       return Set.of();
     }
-    long faultMillis = monitoring.millisAt(faultNanos.getAsLong());
+    long firstMillis = monitoring.millisAt(healthy.get().firstNanos());
+    long secondMillis = monitoring.millisAt(healthy.get().secondNanos());
     return monitoring.episodes().stream()
         .filter(each -> each.firedAtMillis().isPresent())
-        .filter(each -> each.activeAtMillis() < faultMillis && faultMillis < endOf(each))
+        .filter(each -> each.activeAtMillis() < firstMillis && secondMillis < endOf(each))
         .map(AlertEpisode::alertName)
         .collect(Collectors.toCollection(TreeSet::new));
   }

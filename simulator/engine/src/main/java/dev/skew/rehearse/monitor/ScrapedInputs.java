@@ -12,7 +12,6 @@ import dev.skew.observe.telemetry.Scraper;
 import dev.skew.observe.telemetry.Series;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -24,9 +23,9 @@ public final class ScrapedInputs {
 
   private final Monitoring monitoring;
   private final long nowMillis;
-  private final List<List<Labels>> seriesBySelector;
+  private final List<List<Series>> seriesBySelector;
 
-  /** The time that the rules in between take to pass on a sample. */
+  /** The longest time that the groups of rules in between can take to pass on a sample. */
   private final long lagMillis;
 
   public ScrapedInputs(Monitoring monitoring, List<Expr> expressions, long nowNanos) {
@@ -39,13 +38,11 @@ public final class ScrapedInputs {
         monitoring.ruleGroups().stream()
             .filter(group -> group.rules().stream().anyMatch(rules::contains))
             .mapToLong(RuleGroup::intervalMillis)
-            .max()
-            .orElse(0);
+            .sum();
     this.seriesBySelector =
         Stream.concat(expressions.stream(), rules.stream().map(Rule::expression))
             .flatMap(each -> ExprTrees.walk(each, Expr.VectorSelector.class))
             .map(each -> monitoring.series().select(each.allMatchers(), Long.MIN_VALUE, nowMillis))
-            .map(series -> series.stream().map(Series::labels).toList())
             .toList();
   }
 
@@ -79,17 +76,36 @@ public final class ScrapedInputs {
         .toList();
   }
 
-  /** Of each selector, the series that agree with the result's labels count, or else all. */
+  /** Whether a fault of the monitoring now hides an input of a series of the result. */
+  public boolean areHidden(Labels result) {
+    List<ScrapeGap> gaps =
+        monitoring.manager().gaps().stream().filter(gap -> nowMillis < gap.untilMillis()).toList();
+    return seriesBehind(result)
+        .filter(this::isStale)
+        .flatMap(series -> monitoring.targetOf(series.labels()).stream())
+        .anyMatch(target -> gaps.stream().anyMatch(gap -> gap.targets().test(target.discovered())));
+  }
+
+  private boolean isStale(Series series) {
+    Samples samples = Samples.of(series, nowMillis - LOOKBACK_MILLIS, nowMillis);
+    return samples.isEmpty() || Samples.isStale(samples.valueAt(samples.size() - 1));
+  }
+
   private Stream<ScrapedTarget> targetsBehind(Labels result) {
+    return seriesBehind(result)
+        .flatMap(series -> monitoring.targetOf(series.labels()).stream())
+        .distinct();
+  }
+
+  /** Of each selector, the series that agree with the result's labels count, or else all. */
+  private Stream<Series> seriesBehind(Labels result) {
     return seriesBySelector.stream()
         .flatMap(
             all -> {
-              List<Labels> agreeing = all.stream().filter(each -> agree(each, result)).toList();
+              List<Series> agreeing =
+                  all.stream().filter(each -> agree(each.labels(), result)).toList();
               return (agreeing.isEmpty() ? all : agreeing).stream();
-            })
-        .map(monitoring::targetOf)
-        .flatMap(Optional::stream)
-        .distinct();
+            });
   }
 
   private static boolean agree(Labels series, Labels result) {

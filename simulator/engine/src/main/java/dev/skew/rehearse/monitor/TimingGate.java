@@ -2,6 +2,8 @@ package dev.skew.rehearse.monitor;
 
 import dev.skew.observe.alert.Downtime;
 import dev.skew.observe.promql.Expr;
+import dev.skew.rehearse.meter.FaultStarts;
+import dev.skew.rehearse.meter.FaultStarts.HealthyTimes;
 import dev.skew.rehearse.scenario.Expectation;
 import dev.skew.rehearse.scenario.Expectation.Condition;
 import dev.skew.rehearse.simulation.Alarm;
@@ -22,7 +24,7 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
   Optional<Caveat> alert(String alert, Condition condition, double count) {
     AlertTiming timing = new AlertTiming(monitoring);
     if (!condition.holds(0)) {
-      return whyUnrelated(alert).filter(any -> count > 0);
+      return count > 0 ? whyUnrelated(alert) : Optional.empty();
     }
     if (count == 0 && timing.isFiringAt(alert, fromNanos)) {
       return Optional.of(
@@ -30,8 +32,9 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
               "it was already firing when the window started, and only new firings count",
               "start the window earlier, or expect the metric ALERTS"));
     }
-    return Optional.of(Caveat.note("partly tested: Prometheus was stopped in the window"))
-        .filter(caveat -> isStoppedSince(fromNanos));
+    return isStoppedSince(fromNanos)
+        ? Optional.of(Caveat.note("partly tested: Prometheus was stopped in the window"))
+        : Optional.empty();
   }
 
   /** Checks an expectation on the number of alerts that page in the window. */
@@ -69,14 +72,13 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
           case ALWAYS -> isStoppedSince(fromNanos);
           case ANY -> isStoppedAt(fromNanos) && isStoppedAt(toNanos);
         };
-    return Optional.of(
-            Caveat.inconclusive(
-                "Prometheus was stopped, so the query read old samples",
-                "move the window, or expect a measure"))
-        .filter(caveat -> readsStaleSamples)
-        .or(
-            () ->
-                new VanishedSeries(monitoring, fromNanos, toNanos).caveat(query, condition, edge));
+    if (readsStaleSamples) {
+      return Optional.of(
+          Caveat.inconclusive(
+              "Prometheus was stopped, so the query read old samples",
+              "move the window, or expect a measure"));
+    }
+    return new VanishedSeries(monitoring, fromNanos, toNanos).caveat(query, condition, edge);
   }
 
   /**
@@ -84,19 +86,19 @@ record TimingGate(Monitoring monitoring, long fromNanos, long toNanos) {
    * A window that ends before the first fault is about what the scenario's settings cause.
    */
   private Optional<Caveat> whyUnrelated(String alert) {
-    long faultNanos = monitoring.cluster().faultStarts().firstNanos().orElse(toNanos);
-    if (faultNanos >= toNanos) {
+    FaultStarts faults = monitoring.cluster().faultStarts();
+    if (faults.healthyTimes().map(HealthyTimes::secondNanos).orElse(toNanos) >= toNanos) {
       return Optional.empty();
     }
     AlertTiming timing = new AlertTiming(monitoring);
     if (timing.standingAlerts().contains(alert)) {
       return Optional.of(Caveat.inconclusive(precedesFaults(alert), CORRECT_RULE));
     }
-    if (!timing.firesWithin(alert, faultNanos, toNanos)) {
+    if (!timing.firesWithin(alert, faults.firstNanos().orElse(0), toNanos)) {
       return Optional.of(
           Caveat.inconclusive(alert + " fired only before the first fault", CORRECT_RULE));
     }
-    return Optional.of(neverInactive(alert)).filter(any -> timing.wasNeverInactive(alert));
+    return timing.wasNeverInactive(alert) ? Optional.of(neverInactive(alert)) : Optional.empty();
   }
 
   private static Caveat neverInactive(String alert) {

@@ -3,6 +3,7 @@ package dev.skew.rehearse.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.observe.alert.RuleFile;
+import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Report;
@@ -252,6 +253,69 @@ class VacuousChecksIT {
     assertThat(verdictOf(scenario)).isEqualTo(verdict);
   }
 
+  @ParameterizedTest
+  @CsvSource({"39s, FAILED", "5s, UNDECIDED"})
+  void writesToAnotherStoreDoNotShowThatAReplicaKeepsUp(String stop, Verdict verdict) {
+    String scenario =
+        """
+        name: orders
+        duration: 40s
+        topology: { nodes: [{ role: mysql, count: 2 }, { role: etcd, count: 3 }] }
+        workloads:
+          - { name: orders, target: replicas, stop: %s, open: { rate: 5/s }, mix: { write: 1 } }
+          - { name: locks, target: consensus, open: { rate: 5/s }, mix: { write: 1 } }
+        timeline: [{ at: 10s, fault: chaos replication stop --nodes mysql-1 }]
+        expect: [{ measure: replica-lag-max, comparator: at-most, value: 5s }]
+        """;
+
+    assertThat(verdictOf(scenario.formatted(stop))).isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30s, PASSED", "10m, UNDECIDED"})
+  void aNotificationThatIsNotYetDueProvesNoDelivery(String groupWait, Verdict verdict)
+      throws Exception {
+    String routing =
+        """
+        route: { receiver: pager, group_wait: %s }
+        receivers: [{ name: pager, pagerduty_configs: [{ routing_key: key }] }]
+        """;
+    Scenario scenario =
+        TestScenarios.read(SHOP + CRASH.replace("70s", "1h") + expect("alert: Down"));
+    AlertingConfig alerting =
+        alerting("up == 0")
+            .withRouting(Routing.read("alertmanager.yml", routing.formatted(groupWait)));
+
+    assertThat(new Simulation().run(RunRequest.of(scenario, 1), alerting).verdict())
+        .isEqualTo(verdict);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"up == 0, PASSED", "up == 1, UNDECIDED"})
+  void theRepairOfAnEarlierOutageExcusesNoAlertThatAlwaysFires(String rule, Verdict verdict)
+      throws Exception {
+    String fillsItsDisk =
+        """
+        name: uploads
+        duration: 9m
+        topology: { nodes: [{ role: mysql, count: 2 }] }
+        hosts: { byNode: { mysql-0: { dataDisk: 300MiB } } }
+        replication: { fileSize: 8MiB }
+        workloads:
+          - name: uploads
+            target: replicas
+            open: { rate: 30/min }
+            keys: { count: 5 }
+            mix: { write: 1 }
+            requests: { valueSize: 2MiB }
+        timeline:
+          - { at: 5m, fault: chaos mysql purge-binlogs --nodes mysql-0 }
+          - { at: 7m, for: 1m, fault: chaos node crash --nodes mysql-1 }
+        """;
+
+    assertThat(run(fillsItsDisk + expect("alert: Down"), rule).verdict()).isEqualTo(verdict);
+  }
+
   private static String database(int servers) {
     return """
         name: orders
@@ -335,12 +399,13 @@ class VacuousChecksIT {
   }
 
   private static Report run(String text, String expression) throws Exception {
-    Scenario scenario = TestScenarios.read(text);
+    return new Simulation().run(RunRequest.of(TestScenarios.read(text), 1), alerting(expression));
+  }
+
+  private static AlertingConfig alerting(String expression) throws Exception {
     String rules =
         "groups: [{ name: own, interval: 15s, rules: [{ alert: Down, expr: %s, labels: { severity: page } }] }]"
             .formatted(expression);
-    AlertingConfig alerting =
-        AlertingConfig.of(RuleFile.read("rules.yml", rules, RuleFile.Dialect.DEFAULT).groups());
-    return new Simulation().run(RunRequest.of(scenario, 1), alerting);
+    return AlertingConfig.of(RuleFile.read("rules.yml", rules, RuleFile.Dialect.DEFAULT).groups());
   }
 }

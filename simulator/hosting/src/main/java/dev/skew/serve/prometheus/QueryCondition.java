@@ -3,6 +3,8 @@ package dev.skew.serve.prometheus;
 import static dev.skew.rehearse.tune.rule.ExpressionTraits.selectors;
 
 import dev.skew.observe.alert.AlertTransition;
+import dev.skew.observe.lint.ExprTrees;
+import dev.skew.observe.promql.AggregateOperator;
 import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.promql.PromqlEngine;
@@ -15,6 +17,7 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.ScrapedInputs;
 import dev.skew.rehearse.simulation.CheckResult;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -25,6 +28,9 @@ public final class QueryCondition implements MonitoredCondition {
   private static final long TIMEOUT_MILLIS = 10_000;
 
   private static final String ALERTS = "ALERTS";
+
+  private static final Set<AggregateOperator> OF_ALL_SERIES =
+      Set.of(AggregateOperator.MIN, AggregateOperator.MAX, AggregateOperator.AVG);
 
   private final Monitoring monitoring;
   private final String text;
@@ -112,10 +118,28 @@ public final class QueryCondition implements MonitoredCondition {
     }
     ScrapedInputs inputs = new ScrapedInputs(monitoring, expressions(), nowNanos);
     List<Labels> series = EmptyResultExplainer.labels(evaluatorAt(nowNanos).apply(expression));
+    if (speaksForAllSeries() && series.stream().allMatch(inputs::areHidden)) {
+      return CheckResult.inconclusive(
+          "it holds only while a fault of the monitoring hides series", "end that fault");
+    }
     return series.stream().allMatch(inputs::precedeLastFault)
         ? CheckResult.inconclusive(
             "it holds only by a scrape from before the latest fault", "wait longer")
         : result;
+  }
+
+  /**
+   * Whether a hidden series could make the condition false, as in {@code absent(up == 0)}. A query
+   * that looks for missing series or counts them is about what is hidden.
+   */
+  private boolean speaksForAllSeries() {
+    boolean rulesOutValues =
+        ExprTrees.walk(expression, Expr.Call.class)
+            .filter(call -> call.function().name().equals("absent"))
+            .anyMatch(call -> ExprTrees.walk(call, Expr.Binary.class).findAny().isPresent());
+    return rulesOutValues
+        || ExprTrees.walk(expression, Expr.Aggregate.class)
+            .anyMatch(each -> OF_ALL_SERIES.contains(each.operator()));
   }
 
   @Override

@@ -35,6 +35,7 @@ class WaitEvidenceIT {
   private static final String RULES =
       """
       groups:
+        - { name: copies, interval: 15s, rules: [{ record: servers:copy, expr: servers:up }] }
         - name: own
           interval: 15s
           rules:
@@ -64,7 +65,8 @@ class WaitEvidenceIT {
         "mysql_up{instance=~`mysql-0.*`} == 1",
         "min(up) == 1",
         "absent(up == 0)",
-        "servers:up == 2"
+        "servers:up == 2",
+        "servers:copy == 2"
       })
   void aWaitForRecoveryNeedsAScrapeAfterTheFault(String query) {
     ControlledSandbox box = after(SYSTEM, CRASH);
@@ -72,6 +74,22 @@ class WaitEvidenceIT {
     assertThat(await(box, "query", query, "1ms").toString()).contains(UNMET, "before the latest");
     assertThat(await(box, "query", query, "60s").toString()).contains(UNMET);
 
+    box.end("fault");
+
+    assertMet(await(box, "query", query, "60s"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"absent(up == 0)", "min(up) == 1"})
+  void hidingAFailedTargetIsNoRecovery(String query) {
+    ControlledSandbox box = after(SYSTEM, CRASH);
+    assertMet(await(box, "alert", "Down", "60s"));
+    box.command("hide", "chaos scrape drop --node mysql-0");
+
+    assertThat(await(box, "query", query, "60s").toString()).contains(UNMET, "hides series");
+    assertMet(await(box, "query", "absent(up{instance=~`mysql-0.*`})", "1ms"));
+
+    box.end("hide");
     box.end("fault");
 
     assertMet(await(box, "query", query, "60s"));
