@@ -7,8 +7,10 @@ import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RunListener;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,8 +51,11 @@ public final class ServedRequests implements RunListener {
   private final RequestCounts counts = new RequestCounts(PERIOD_MILLIS);
   private final RequestCounts writes = new RequestCounts(PERIOD_MILLIS);
 
+  private Supplier<OptionalLong> lastFaultEndNanos = OptionalLong::empty;
+
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
+    lastFaultEndNanos = cluster.faultStarts()::lastEndNanos;
     cluster.observeCompletions(
         (invocation, completion) -> {
           counts.onCompleted(invocation, completion);
@@ -74,7 +79,19 @@ public final class ServedRequests implements RunListener {
 
   boolean hasEnoughWrites(ServedRequests other, long sinceNanos) {
     RequestCounts.Count others = after(other.writes, sinceNanos);
-    return others.total() == 0 || isEnough(after(writes, sinceNanos), others);
+    return (others.total() == 0 || isEnough(after(writes, sinceNanos), others))
+        && hasEnoughWritesDuringFaults(other, sinceNanos);
+  }
+
+  /** Writes that resume after the other run's faults have ended do not show how it met them. */
+  private boolean hasEnoughWritesDuringFaults(ServedRequests other, long sinceNanos) {
+    long endNanos = other.lastFaultEndNanos.get().orElse(sinceNanos);
+    if (endNanos <= sinceNanos) {
+      return true;
+    }
+    RequestCounts.Count others = between(other.writes, sinceNanos, endNanos);
+    return others.total() == others.failed()
+        || isEnough(between(writes, sinceNanos, endNanos), others);
   }
 
   private static boolean isEnough(RequestCounts.Count own, RequestCounts.Count others) {
@@ -86,6 +103,11 @@ public final class ServedRequests implements RunListener {
   }
 
   private static RequestCounts.Count after(RequestCounts counts, long nanos) {
-    return counts.between(nanos / SimTime.MILLISECOND + PERIOD_MILLIS, Long.MAX_VALUE);
+    return between(counts, nanos, Long.MAX_VALUE);
+  }
+
+  private static RequestCounts.Count between(RequestCounts counts, long fromNanos, long toNanos) {
+    return counts.between(
+        fromNanos / SimTime.MILLISECOND + PERIOD_MILLIS, toNanos / SimTime.MILLISECOND);
   }
 }

@@ -171,16 +171,31 @@ class ForkIT {
     assertThat(gains(repaired)).contains("replica-lag-max", "stale-reads");
   }
 
+  @Test
+  void aBranchThatTakesNoWritesUntilTheFaultEndsHasNoBetterLagOrStaleness() throws ForkException {
+    RunComparison frozen =
+        withLaggingReplica("10s", at(6, "chaos writes freeze"), at(15, "chaos clear"));
+
+    assertThat(frozen.hasEnoughWrites()).isFalse();
+    assertThat(gains(frozen)).isEmpty();
+    assertThat(gains(withLaggingReplica("10s", at(6, "chaos clear")))).contains("replica-lag-max");
+  }
+
   private static RunComparison withLaggingReplica(String command) throws ForkException {
+    return withLaggingReplica("1h", at(6, command));
+  }
+
+  private static RunComparison withLaggingReplica(String faultLength, TimedCommand... commands)
+      throws ForkException {
     String scenario =
         """
         name: lag
         duration: 30s
         topology: { nodes: [{ role: mysql, count: 2 }] }
         workloads: [{ name: orders, target: replicas, open: { rate: 20/s }, mix: { one: 1, write: 1 } }]
-        timeline: [{ at: 5s, fault: chaos replication stop --nodes mysql-1 }]
+        timeline: [{ at: 5s, for: %s, fault: chaos replication stop --nodes mysql-1 }]
         """;
-    RunRequest lagging = RunRequest.of(TestScenarios.read(scenario), 1);
+    RunRequest lagging = RunRequest.of(TestScenarios.read(scenario.formatted(faultLength)), 1);
     return compare(Fork.of(lagging, seconds(6), List.of(at(6, command)), List.of()));
   }
 
