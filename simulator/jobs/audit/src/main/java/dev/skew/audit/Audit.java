@@ -1,6 +1,7 @@
 package dev.skew.audit;
 
 import dev.skew.audit.change.Baseline;
+import dev.skew.audit.change.Regressions;
 import dev.skew.audit.check.Check;
 import dev.skew.audit.check.comment.Silences;
 import dev.skew.audit.finding.AlertName;
@@ -11,6 +12,7 @@ import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Origin;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The result of an audit.
@@ -31,8 +33,11 @@ public record Audit(
     List<String> skipped,
     Optional<Baseline> baseline) {
 
-  public Audit since(Baseline earlier) {
-    return new Audit(alerts, findings, silenced, servers, routings, skipped, Optional.of(earlier));
+  Audit since(Regressions.Result result, Baseline earlier) {
+    List<Silences.Silenced> all =
+        Stream.concat(silenced.stream(), result.accepted().stream()).toList();
+    return new Audit(
+        alerts, result.findings(), all, servers, routings, skipped, Optional.of(earlier));
   }
 
   /** Without a baseline, every finding is new. */

@@ -26,13 +26,17 @@ public final class AuditJob {
                         wiring,
                         request.code()))
             .orElseGet(() -> Auditor.ofFiles(wiring, request.code()));
-    if (wiring.units().isEmpty()
-        && wiring.monitors().isEmpty()
-        && audit.servers().isEmpty()
-        && audit.routings().isEmpty()
-        && audit.findings().isEmpty()) {
+    if (isEmpty(audit, wiring)) {
       throw new NothingToAuditException();
     }
     return audit;
+  }
+
+  static boolean isEmpty(Audit audit, Wiring wiring) {
+    return wiring.units().isEmpty()
+        && wiring.monitors().isEmpty()
+        && audit.servers().isEmpty()
+        && audit.routings().isEmpty()
+        && audit.findings().isEmpty();
   }
 }

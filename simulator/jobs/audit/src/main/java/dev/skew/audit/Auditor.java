@@ -1,5 +1,7 @@
 package dev.skew.audit;
 
+import dev.skew.audit.change.Answers;
+import dev.skew.audit.change.Revision;
 import dev.skew.audit.check.Check;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.check.comment.Silences;
@@ -26,6 +28,9 @@ import java.util.stream.Stream;
 
 /** Runs all checks, and derives from their findings whether each alert is wired. */
 public final class Auditor {
+  /** An audit, with the details that a comparison needs. */
+  record Examination(Audit audit, Answers answers) {}
+
   private Auditor() {}
 
   public static Audit ofFiles(Wiring wiring) {
@@ -49,7 +54,22 @@ public final class Auditor {
             Optional.of(new LiveServer(client, alertmanager, nowMillis, wiring, code))));
   }
 
+  static Examination examine(Revision revision) {
+    Inspection inspection =
+        new Inspection(Wiring.read(revision.files()), revision.code(), Optional.empty());
+    List<Impact> impacts = impactsOn(inspection);
+    Effects effects = new Effects(impacts);
+    List<Answers.Alert> alerts = inspection.alerts().stream().map(effects::answersFor).toList();
+    return new Examination(
+        conclude(inspection, impacts),
+        new Answers(revision, inspection.wiring(), alerts, effects::survivalOfScrape));
+  }
+
   private static Audit run(Inspection inspection) {
+    return conclude(inspection, impactsOn(inspection));
+  }
+
+  private static List<Impact> impactsOn(Inspection inspection) {
     List<Impact> impacts = new ArrayList<>();
     for (Check check : Checks.ALL) {
       Cancellation.check();
@@ -57,6 +77,10 @@ public final class Auditor {
           .filter(finding -> inspection.live().filter(live -> live.refutes(finding)).isEmpty())
           .forEach(finding -> impacts.add(new Impact(check, finding)));
     }
+    return impacts;
+  }
+
+  private static Audit conclude(Inspection inspection, List<Impact> impacts) {
     Effects effects = new Effects(impacts);
     List<AlertPath> paths = new ArrayList<>();
     inspection.alerts().forEach(alert -> paths.add(effects.applyTo(alert)));

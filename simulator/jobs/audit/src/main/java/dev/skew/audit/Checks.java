@@ -1,5 +1,6 @@
 package dev.skew.audit;
 
+import dev.skew.audit.change.ChangeChecks;
 import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.comment.InvalidIgnoreCheck;
@@ -36,7 +37,8 @@ public final class Checks {
                       CheckInfo.of(
                           "invalid-ignore",
                           List.of(),
-                          "A [`skew ignore` comment](../alerts/audit.md#silence-a-finding) that is incomplete, such as one that names a check but no reason. Skew does not report a misspelled check."))))
+                          "A [`skew ignore` comment](../alerts/audit.md#silence-a-finding) that lacks a check or a reason, or whose check is misspelled."),
+                      Checks::described)))
           .flatMap(List::stream)
           .toList();
 
@@ -44,6 +46,11 @@ public final class Checks {
       Stream.concat(OF_WIRING.stream(), ExpressionCheck.ALL.stream()).toList();
 
   private Checks() {}
+
+  /** Describes all checks, including the comparisons of {@code --since}. */
+  public static List<CheckInfo> described() {
+    return Stream.concat(ALL.stream().map(Check::info), ChangeChecks.ALL.stream()).toList();
+  }
 
   public static boolean isOfWiring(String name) {
     return OF_WIRING.stream().anyMatch(each -> each.info().name().equals(name));

@@ -1,6 +1,8 @@
 package dev.skew.audit;
 
+import dev.skew.audit.change.Answers;
 import dev.skew.audit.finding.Stage;
+import dev.skew.audit.trace.Reliance;
 import dev.skew.audit.trace.Trace;
 import dev.skew.audit.trace.TracedAlert;
 import dev.skew.monitoring.evidence.Answer;
@@ -41,6 +43,18 @@ final class Effects {
     return Collections.max(outcomes.stream().map(Outcome::path).toList(), BY_PROGRESS);
   }
 
+  Answers.Alert answersFor(TracedAlert alert) {
+    return new Answers.Alert(
+        alert.name(),
+        alert.traces().stream()
+            .map(each -> new Answers.Way(each, outcome(each).path.stages().toList()))
+            .toList());
+  }
+
+  Conclusion survivalOfScrape(Reliance reliance) {
+    return brokenAt(Stage.SCRAPE).damageTo(reliance).survival();
+  }
+
   private Outcome outcome(Trace trace) {
     List<Impact> causes = new ArrayList<>();
     Conclusion loaded = conclude(trace, Stage.LOAD, causes);
@@ -53,11 +67,12 @@ final class Effects {
   }
 
   private Conclusion conclude(Trace trace, Stage stage, List<Impact> causes) {
-    BrokenParts.Damage damage =
-        broken
-            .computeIfAbsent(stage, key -> new BrokenParts(key, impacts))
-            .damageTo(trace.relianceAt(stage));
+    BrokenParts.Damage damage = brokenAt(stage).damageTo(trace.relianceAt(stage));
     causes.addAll(damage.causes());
     return trace.conclusionAt(stage).and(damage.survival());
+  }
+
+  private BrokenParts brokenAt(Stage stage) {
+    return broken.computeIfAbsent(stage, key -> new BrokenParts(key, impacts));
   }
 }

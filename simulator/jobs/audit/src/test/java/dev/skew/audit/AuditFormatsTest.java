@@ -113,7 +113,9 @@ class AuditFormatsTest {
   void sarifExplainsEveryCheckWithinTheLimitsOfCodeScanning() {
     JsonNode rules = sarif(AUDIT).at("/tool/driver/rules");
 
-    assertThat(rules.findValuesAsText("id")).hasSameSizeAs(Checks.ALL).doesNotHaveDuplicates();
+    assertThat(rules.findValuesAsText("id"))
+        .hasSameSizeAs(Checks.described())
+        .doesNotHaveDuplicates();
     assertThat(rules)
         .allSatisfy(
             rule ->

@@ -1,5 +1,7 @@
 package dev.skew.audit;
 
+import dev.skew.audit.change.ChangeChecks;
+import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.testkit.Checkout;
 import dev.skew.testkit.ExpectedText;
@@ -7,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Compares the reference of the checks with their list. {@code .ci/update} rewrites it. */
@@ -19,7 +22,9 @@ class CheckReferenceTest {
   void theReferenceHasEveryCheckOfTheWiring() throws IOException {
     String page = Files.readString(PAGE);
     String sections =
-        Checks.OF_WIRING.stream().map(check -> section(check.info())).collect(Collectors.joining());
+        Stream.concat(Checks.OF_WIRING.stream().map(Check::info), ChangeChecks.ALL.stream())
+            .map(CheckReferenceTest::section)
+            .collect(Collectors.joining());
     String expected = page.substring(0, page.indexOf(MARKER)) + MARKER + sections;
     ExpectedText.assertFile(PAGE, expected);
   }

@@ -2,12 +2,9 @@ package dev.skew.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.skew.audit.change.Baseline;
-import dev.skew.audit.change.WorkTree;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.format.AuditDocument;
 import dev.skew.runs.document.TerminalWriter;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class FindingPlacesTest {
@@ -16,16 +13,10 @@ class FindingPlacesTest {
   @Test
   void aKnownDefectIsShownAtTheAlertThatItGains() {
     Team before = Team.ON_COMPOSE.replacing("job=\"storefront\"", "job=\"old\"");
-    Audit now =
-        before.adding(RULES, "      - { alert: Added, expr: 'up{job=\"old\"} < 1' }\n").audit();
-    WorkTree tree = new WorkTree(Path.of("").toAbsolutePath());
     Audit audit =
-        now.since(
-            new Baseline(
-                "main",
-                "abc",
-                new Baseline.State(before.audit().findings(), tree),
-                new Baseline.State(now.findings(), tree)));
+        before
+            .adding(RULES, "      - { alert: Added, expr: 'up{job=\"old\"} < 1' }\n")
+            .since(before);
 
     assertThat(audit.newDefects()).singleElement().matches(each -> each.alerts().size() == 2);
     assertThat(TerminalWriter.text(AuditDocument.of(audit, false)).lines())

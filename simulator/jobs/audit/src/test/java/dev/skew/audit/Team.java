@@ -2,10 +2,13 @@ package dev.skew.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.audit.change.Revision;
+import dev.skew.audit.change.WorkTree;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.source.SourceCode;
 import dev.skew.rehearse.scenario.SourceText;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -133,6 +136,16 @@ public record Team(Map<String, String> files) {
 
   public Audit audit() {
     return AuditJob.run(new AuditRequest(uploads(), SourceCode.among(texts()), Optional.empty()));
+  }
+
+  /** Audits the change that leads from other files to these. */
+  public Audit since(Team before) {
+    return ChangeAudit.run("main", "abc", before.revision(), revision());
+  }
+
+  private Revision revision() {
+    return new Revision(
+        uploads(), SourceCode.among(texts()), new WorkTree(Path.of("").toAbsolutePath()));
   }
 
   public Wiring wiring() {

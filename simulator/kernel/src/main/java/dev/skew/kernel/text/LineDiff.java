@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
 /** The differences of two texts, by their longest common subsequence of lines. */
 public final class LineDiff {
   /** Old lines from {@code a} up to {@code aEnd} become the new from {@code b} to {@code bEnd}. */
-  record Change(int a, int aEnd, int b, int bEnd) {}
+  public record Change(int a, int aEnd, int b, int bEnd) {}
 
   private final List<String> before;
   private final List<String> after;
@@ -31,7 +31,7 @@ public final class LineDiff {
     this.changes = changes(ids(before, key, known), ids(after, key, known), spend);
   }
 
-  List<Change> changes() {
+  public List<Change> changes() {
     return changes;
   }
 

@@ -3,15 +3,14 @@ package dev.skew.serve.cli.alert;
 import dev.skew.audit.Audit;
 import dev.skew.audit.AuditJob;
 import dev.skew.audit.AuditRequest;
-import dev.skew.audit.Auditor;
+import dev.skew.audit.ChangeAudit;
 import dev.skew.audit.change.MergeBase;
+import dev.skew.audit.change.Revision;
 import dev.skew.audit.change.WorkTree;
-import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.format.AuditDocument;
 import dev.skew.audit.format.AuditJson;
 import dev.skew.audit.format.AuditSarif;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.source.SourceCode;
@@ -84,7 +83,7 @@ public final class AuditCommand extends CliCommand {
       names = "--since",
       paramLabel = "GIT_REF",
       description =
-          "Fail only for findings that are new since your branch left this branch or commit.")
+          "Fail only for what your branch has broken since it left this branch or commit.")
   private @Nullable String since;
 
   @Option(
@@ -146,12 +145,11 @@ public final class AuditCommand extends CliCommand {
     AuditedProjects projects = AuditedProjects.find(services.directory(), named(), console::warn);
     List<Path> paths = inputs.isEmpty() ? projects.defaultPaths() : named();
     List<RepositoryFile> files = projects.withPagersIn(files(paths, values));
-    Audit audit = AuditJob.run(new AuditRequest(files, SourceCode.below(paths), server()));
-    if (since != null) {
-      audit =
-          audit.since(
-              MergeBase.compare(since, paths, audit.findings(), base -> findingsAt(base, paths)));
-    }
+    Optional<AuditRequest.Server> server = server();
+    Audit audit =
+        since == null
+            ? AuditJob.run(new AuditRequest(files, SourceCode.below(paths), server))
+            : auditSince(since, paths, files);
     FilesUsed used = inputs.isEmpty() ? projects.usedByDefault() : projects.leftOutBy(paths);
     if (output != null) {
       OutputFile.replace(output, String.join("\n", lines(audit, used, format)) + "\n");
@@ -174,8 +172,19 @@ public final class AuditCommand extends CliCommand {
     };
   }
 
-  /** Unlike the current files, those of the commit may have nothing to audit. */
-  private List<AuditFinding> findingsAt(MergeBase base, List<Path> paths) {
+  private Audit auditSince(String ref, List<Path> paths, List<RepositoryFile> files) {
+    return MergeBase.open(
+        ref,
+        paths,
+        base ->
+            ChangeAudit.run(
+                ref,
+                base.commit(),
+                revisionAt(base, paths),
+                new Revision(files, SourceCode.below(paths), base.current())));
+  }
+
+  private Revision revisionAt(MergeBase base, List<Path> paths) {
     List<Path> copies = paths.stream().flatMap(each -> base.copyOf(each).stream()).toList();
     List<Path> valueFiles = values.stream().map(each -> base.copyOf(each).orElse(each)).toList();
     Path directory = base.copyOf(services.directory()).orElse(services.directory());
@@ -183,7 +192,7 @@ public final class AuditCommand extends CliCommand {
       List<RepositoryFile> files =
           AuditedProjects.find(directory, copies, warning -> {})
               .withPagersIn(files(copies, valueFiles));
-      return Auditor.ofFiles(Wiring.read(files), SourceCode.below(copies)).findings();
+      return new Revision(files, SourceCode.below(copies), base.copy());
     } catch (BadInputException e) {
       throw new BadInputException(
           "--since: cannot audit the earlier commit; run the audit without this option\n"

@@ -28,10 +28,24 @@ public final class Baseline {
           each -> List.of(each.path),
           each -> each.alert.isPresent() ? List.of() : List.of(each.path));
 
-  private final String ref;
-  private final String commit;
+  private final Commit commit;
   private final IdentityHashMap<AuditFinding, List<AlertName>> added =
       new IdentityHashMap<>(); // never iterated
+
+  /**
+   * The commit that was audited.
+   *
+   * @param ref the branch, tag or commit that the user named
+   */
+  public record Commit(String ref, String hash, Coverage coverage) {}
+
+  /**
+   * What the commit had to lose.
+   *
+   * @param removedAlerts the names of its alerts that the change removes
+   */
+  public record Coverage(
+      long wiredAlerts, long unknownAlerts, long jobs, List<String> removedAlerts) {}
 
   /** The findings in one state of a repository. */
   public record State(List<AuditFinding> findings, WorkTree tree) {}
@@ -49,8 +63,7 @@ public final class Baseline {
   private record Unpaired(List<Occurrence> before, List<Occurrence> now) {}
 
   /** Pairs each earlier occurrence with at most one current one. The rest are new. */
-  public Baseline(String ref, String commit, State before, State now) {
-    this.ref = ref;
+  public Baseline(Commit commit, State before, State now) {
     this.commit = commit;
     Unpaired rest = new Unpaired(occurrences(before), occurrences(now));
     for (Function<Occurrence, List<String>> likeness : LIKENESSES) {
@@ -94,13 +107,7 @@ public final class Baseline {
     return new Unpaired(earlier.values().stream().flatMap(Deque::stream).toList(), unpaired);
   }
 
-  /** The branch, tag or commit that the user named. */
-  public String ref() {
-    return ref;
-  }
-
-  /** The hash of the commit that was audited. */
-  public String commit() {
+  public Commit commit() {
     return commit;
   }
 

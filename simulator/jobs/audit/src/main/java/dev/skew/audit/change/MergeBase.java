@@ -1,6 +1,5 @@
 package dev.skew.audit.change;
 
-import dev.skew.audit.finding.AuditFinding;
 import dev.skew.runs.input.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,30 +11,18 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** A temporary copy of the last commit that the current branch shares with another. */
-public final class MergeBase {
+public record MergeBase(String commit, WorkTree current, WorkTree copy) {
   private static final String SHALLOW =
       "this clone is shallow, so run git fetch --unshallow, or set fetch-depth: 0 on actions/checkout";
 
-  private final WorkTree current;
-  private final WorkTree copy;
-
-  private MergeBase(WorkTree current, WorkTree copy) {
-    this.current = current;
-    this.copy = copy;
-  }
-
   /**
-   * Compares findings with those at the merge base of {@code HEAD} and a reference.
+   * Copies the merge base of {@code HEAD} and a reference.
    *
-   * @param paths the paths that were audited; at least one
-   * @param audit audits the copy, which is deleted afterward
+   * @param paths the paths to audit; at least one
+   * @param use reads the copy, which is deleted afterward
    * @throws BadInputException if the paths are not in one repository, or if that lacks the commit
    */
-  public static Baseline compare(
-      String ref,
-      List<Path> paths,
-      List<AuditFinding> findings,
-      Function<MergeBase, List<AuditFinding>> audit) {
+  public static <T> T open(String ref, List<Path> paths, Function<MergeBase, T> use) {
     WorkTree current = treeOf(paths);
     try (Scratch scratch = new Scratch(Files.createTempDirectory("skew-base").toAbsolutePath())) {
       Git git = new Git(current, scratch.directory);
@@ -43,9 +30,7 @@ public final class MergeBase {
       WorkTree copy = new WorkTree(scratch.directory.resolve("files"));
       git.run("read-tree", commit);
       git.run("checkout-index", "--all", "--force", "--prefix=" + copy.root() + "/");
-      List<AuditFinding> earlier = audit.apply(new MergeBase(current, copy));
-      return new Baseline(
-          ref, commit, new Baseline.State(earlier, copy), new Baseline.State(findings, current));
+      return use.apply(new MergeBase(commit, current, copy));
     } catch (IOException e) {
       throw new BadInputException("--since: " + e.getMessage());
     }

@@ -1,4 +1,4 @@
-/** Compares the findings of an audit with those at an earlier commit. */
+/** Compares the findings and the answers of an audit with those at an earlier commit. */
 @NullMarked
 package dev.skew.audit.change;
 

@@ -111,4 +111,10 @@ public record AuditFinding(
         .sorted(Comparator.comparing(AuditFinding::level).thenComparing(AuditFinding::place))
         .toList();
   }
+
+  /** Puts some facts before the other evidence. */
+  public AuditFinding startingWith(List<Fact> facts) {
+    List<Fact> all = Stream.concat(facts.stream(), evidence.stream()).toList();
+    return new AuditFinding(check, level, place, message, broken, alerts, all, fix, page);
+  }
 }

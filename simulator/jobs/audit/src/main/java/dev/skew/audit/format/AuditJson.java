@@ -38,14 +38,17 @@ public final class AuditJson {
         .putObjects("servers", audit.servers(), AuditJson::writeOrigin)
         .putObjects("routings", audit.routings(), AuditJson::writeOrigin)
         .put("skipped", audit.skipped());
-    audit
-        .baseline()
-        .ifPresent(
-            each ->
-                json.putObject("since")
-                    .put("ref", each.ref())
-                    .put("commit", each.commit())
-                    .put("passed", audit.newDefects().isEmpty()));
+    audit.baseline().ifPresent(each -> writeChange(json.putObject("since"), each.commit(), audit));
+  }
+
+  private static void writeChange(JsonObject json, Baseline.Commit commit, Audit audit) {
+    json.put("ref", commit.ref())
+        .put("commit", commit.hash())
+        .put("passed", audit.newDefects().isEmpty())
+        .put("wiredAlerts", commit.coverage().wiredAlerts())
+        .put("unknownAlerts", commit.coverage().unknownAlerts())
+        .put("jobs", commit.coverage().jobs())
+        .put("removedAlerts", commit.coverage().removedAlerts());
   }
 
   private static void writeNovelty(JsonObject json, AuditFinding finding, Baseline baseline) {

@@ -2,7 +2,6 @@ package dev.skew.audit.format;
 
 import dev.skew.audit.Audit;
 import dev.skew.audit.Checks;
-import dev.skew.audit.check.Check;
 import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
@@ -59,7 +58,7 @@ public final class AuditSarif {
         .putObject("driver")
         .put("name", "Skew")
         .put("version", version)
-        .putObjects("rules", Checks.ALL.stream().map(Check::info).toList(), AuditSarif::writeRule);
+        .putObjects("rules", Checks.described(), AuditSarif::writeRule);
     run.putObjects("results", audit.findings(), this::writeResult);
   }
 

@@ -54,8 +54,8 @@ public final class AuditText {
   }
 
   private static String withoutDefects(Audit audit) {
-    if (!audit.knownFindings().isEmpty()) {
-      return "The change adds no defect. --verbose lists the known findings.";
+    if (audit.baseline().isPresent()) {
+      return ChangeText.withoutDefects(audit, audit.baseline().get().commit().coverage());
     }
     if (!audit.silenced().isEmpty()) {
       return "Check that the silenced findings are still intended; --verbose lists them.";
@@ -151,8 +151,7 @@ public final class AuditText {
     audit
         .baseline()
         .ifPresent(
-            each ->
-                lines.add("New since %s: %s.".formatted(each.ref(), levels(audit.newFindings()))));
+            each -> lines.addAll(ChangeText.counts(each.commit(), levels(audit.newFindings()))));
     return lines;
   }
 

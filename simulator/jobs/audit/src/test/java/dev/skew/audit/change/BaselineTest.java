@@ -82,8 +82,7 @@ class BaselineTest {
 
   private static Baseline compare(AuditFinding before, AuditFinding... now) {
     return new Baseline(
-        "main",
-        "abc",
+        new Baseline.Commit("main", "abc", new Baseline.Coverage(0, 0, 0, List.of())),
         new Baseline.State(List.of(before), BEFORE),
         new Baseline.State(List.of(now), NOW));
   }

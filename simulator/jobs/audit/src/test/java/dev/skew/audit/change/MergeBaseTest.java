@@ -26,19 +26,18 @@ class MergeBaseTest {
     commit(git);
     List<Path> copies = new ArrayList<>();
 
-    Baseline baseline =
-        MergeBase.compare(
+    String commit =
+        MergeBase.open(
             "released",
             List.of(rules, added),
-            List.of(),
             base -> {
               copies.add(base.copyOf(rules).orElseThrow());
               assertThat(copies.get(0)).hasContent("shared");
               assertThat(base.copyOf(added)).isEmpty();
-              return List.of();
+              return base.commit();
             });
 
-    assertThat(List.of(baseline.ref(), baseline.commit())).containsExactly("released", shared);
+    assertThat(commit).isEqualTo(shared);
     assertThat(copies.get(0)).doesNotExist();
     assertThat(rules).hasContent("edited");
   }
@@ -60,7 +59,7 @@ class MergeBaseTest {
   }
 
   private static void assertRefused(String ref, List<Path> paths, String reason) {
-    assertThatThrownBy(() -> MergeBase.compare(ref, paths, List.of(), base -> List.of()))
+    assertThatThrownBy(() -> MergeBase.open(ref, paths, MergeBase::commit))
         .isInstanceOf(BadInputException.class)
         .hasMessageContaining(reason);
   }

@@ -7,6 +7,7 @@ import dev.skew.monitoring.repository.Repository;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
  */
 public final class Silences {
   private static final Pattern COMMENT =
-      Pattern.compile("#\\s*skew[ :]+ignore(-file)?\\b\\s*([\\w-]*)\\s*:?\\s*(.*)");
+      Pattern.compile(
+          "#\\s*skew[ :]+ignore(-file)?\\b\\s*([\\w-]*)(?:\\s+([^\\s:]+)(?=:\\s))?\\s*:?\\s*(.*)");
 
   private final Repository repository;
   private final Map<String, List<Comment>> byFile = new TreeMap<>();
@@ -27,8 +29,27 @@ public final class Silences {
   /** A finding that a comment has silenced. The text of the fact is the comment's reason. */
   public record Silenced(AuditFinding finding, Fact reason) {}
 
-  /** A valid comment, which applies to one line, or with the line 0 to its whole file. */
-  private record Comment(String check, int line, Fact reason) {}
+  /**
+   * A valid comment, which applies to one line, or with the line 0 to its whole file.
+   *
+   * @param subject the name between the check and the colon; usually empty
+   */
+  public record Comment(String check, String subject, int line, Fact reason) {
+
+    public boolean isForFile() {
+      return line == 0;
+    }
+
+    /** Whether it has no subject, and stands at a place. */
+    public boolean appliesTo(Origin place) {
+      return subject.isEmpty() && standsAt(place);
+    }
+
+    private boolean standsAt(Origin place) {
+      return reason.origin().source().equals(place.source())
+          && (isForFile() || line == place.line());
+    }
+  }
 
   public Silences(Repository repository) {
     this.repository = repository;
@@ -43,15 +64,28 @@ public final class Silences {
         .flatMap(
             place ->
                 byFile.computeIfAbsent(place.source(), this::read).stream()
-                    .filter(each -> each.line == 0 || each.line == place.line()))
+                    .filter(each -> each.standsAt(place)))
         .filter(each -> each.check.equals(finding.check()))
         .map(Comment::reason)
         .findFirst();
   }
 
-  /** The places of the incomplete comments in some files. */
-  List<Origin> invalidIn(Stream<String> files) {
-    files.forEach(file -> byFile.computeIfAbsent(file, this::read));
+  /** The comments for one check in all files. */
+  public List<Comment> allOf(String check) {
+    return in(repository.files().keySet().stream()).stream()
+        .filter(each -> each.check.equals(check))
+        .toList();
+  }
+
+  List<Comment> in(Stream<String> files) {
+    return files
+        .distinct()
+        .flatMap(file -> byFile.computeIfAbsent(file, this::read).stream())
+        .toList();
+  }
+
+  /** The places of the incomplete comments in the files that were read so far. */
+  List<Origin> incomplete() {
     return invalid;
   }
 
@@ -70,14 +104,15 @@ public final class Silences {
         continue;
       }
       Origin place = Origin.stated(file, number);
-      if (comment.group(2).isEmpty() || comment.group(3).isEmpty()) {
+      if (comment.group(2).isEmpty() || comment.group(4).isEmpty()) {
         invalid.add(place);
       } else {
         comments.add(
             new Comment(
                 comment.group(2),
+                Objects.requireNonNullElse(comment.group(3), ""),
                 comment.group(1) == null ? contentLine : 0,
-                place.says(comment.group(3))));
+                place.says(comment.group(4))));
       }
     }
     return comments;

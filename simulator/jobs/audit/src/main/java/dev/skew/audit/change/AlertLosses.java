@@ -1,0 +1,169 @@
+package dev.skew.audit.change;
+
+import dev.skew.audit.finding.AlertName;
+import dev.skew.audit.finding.Stage;
+import dev.skew.audit.trace.RoutedAlert;
+import dev.skew.audit.trace.Trace;
+import dev.skew.kernel.text.Listing;
+import dev.skew.monitoring.evidence.Answer;
+import dev.skew.monitoring.evidence.Conclusion;
+import dev.skew.monitoring.evidence.Doubt;
+import dev.skew.monitoring.evidence.Fact;
+import dev.skew.monitoring.routing.Integration;
+import dev.skew.monitoring.routing.Router;
+import dev.skew.observe.pager.PagingPolicy;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds out whether an alert gets a worse answer at some stage, or loses its pager. */
+record AlertLosses(Comparison.Passage passage) {
+
+  /** These doubts say that Skew cannot read something, and not that it is missing. */
+  private static final List<Doubt> UNREADABLE =
+      List.of(
+          Doubt.UNREAD_FILE,
+          Doubt.UNRENDERED_CHART,
+          Doubt.TEMPLATED_VALUE,
+          Doubt.UNINTERPRETED_KEY,
+          Doubt.OTHER_RULER);
+
+  static boolean isUnreadable(Conclusion conclusion) {
+    return conclusion.doubt().filter(UNREADABLE::contains).isPresent();
+  }
+
+  Optional<Loss> find() {
+    if (passage.now().isEmpty()) {
+      return Optional.of(
+          loss(
+              Loss.Kind.REGRESSION,
+              "takes " + Loss.ALERTS + " from one of the servers",
+              Stage.LOAD,
+              List.of()));
+    }
+    Answers.Way now = passage.now().get();
+    return Stream.of(Stage.values())
+        .filter(stage -> now.at(stage).answer().compareTo(passage.before().at(stage).answer()) < 0)
+        .findFirst()
+        .map(stage -> worseAt(stage, now.at(stage)))
+        .or(() -> lostReceiver(now.trace()));
+  }
+
+  private Loss worseAt(Stage stage, Conclusion now) {
+    List<Fact> evidence = now.evidence().stream().filter(each -> !each.isAssumed()).toList();
+    boolean readsOtherSeries =
+        now.doubt().filter(each -> each != Doubt.SUSPECTED_DEFECT).isPresent()
+            && stage == Stage.SCRAPE
+            && !passage.earlier().metrics().containsAll(passage.current().metrics());
+    boolean isUndecided =
+        readsOtherSeries || (isUnreadable(now) && passage.before().isWired() != Answer.YES);
+    String effect =
+        now.doubt()
+            .filter(each -> each != Doubt.SUSPECTED_DEFECT)
+            .map(doubt -> "makes %s unknown, because %s".formatted(Loss.ALERTS, doubt.reason()))
+            .orElse(
+                (now.isPossible() ? "may keep " : "keeps ")
+                    + Loss.ALERTS
+                    + " from "
+                    + goalOf(stage));
+    return loss(isUndecided ? Loss.Kind.UNDECIDED : Loss.Kind.REGRESSION, effect, stage, evidence);
+  }
+
+  private static String goalOf(Stage stage) {
+    return switch (stage) {
+      case LOAD -> "being loaded";
+      case SCRAPE -> "getting series";
+      case MATCH -> "firing";
+      case DELIVER -> "reaching a receiver";
+    };
+  }
+
+  private Optional<Loss> lostReceiver(Trace now) {
+    List<RoutedAlert> routed = RoutedAlert.of(now).toList();
+    if (routed.isEmpty()) {
+      return Optional.empty();
+    }
+    Router router = routed.get(0).router();
+    List<String> reached = now.delivery().receivers();
+    for (RoutedAlert earlier : RoutedAlert.of(passage.before().trace()).toList()) {
+      for (String receiver : pagersOf(earlier)) {
+        Optional<String> effect = effectOn(receiver, earlier.router(), router, reached);
+        if (effect.isPresent()) {
+          Fact route =
+              router
+                  .originOf(routed.get(0).matches().get(0).route())
+                  .says(
+                      "the route now leads to "
+                          + (reached.isEmpty() ? "no one" : Listing.of(reached, 3)));
+          return Optional.of(
+              loss(Loss.Kind.REGRESSION, effect.get(), Stage.DELIVER, List.of(route)));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** If an urgent alert or a heartbeat reaches no pager, its other receivers serve as one. */
+  private static List<String> pagersOf(RoutedAlert alert) {
+    List<String> certain =
+        alert
+            .router()
+            .receiversOf(alert.matches().stream().filter(Router.Match::isCertain).toList());
+    List<String> pagers =
+        certain.stream()
+            .filter(
+                each ->
+                    PagingPolicy.isPaging(
+                        alert.router().routing(), each, alert.labels().knownLabels()))
+            .toList();
+    return (pagers.isEmpty() && (alert.isUrgent() || alert.isHeartbeat())) ? certain : pagers;
+  }
+
+  /** A receiver may be renamed or replaced, as long as a pager stays a pager. */
+  private static Optional<String> effectOn(
+      String receiver, Router before, Router now, List<String> reached) {
+    boolean losesPager =
+        PagingPolicy.isPager(before.routing(), receiver)
+            && reached.stream().noneMatch(each -> PagingPolicy.isPager(now.routing(), each));
+    if (reached.contains(receiver)) {
+      List<String> earlier = integrationsOf(before, receiver);
+      List<String> current = integrationsOf(now, receiver);
+      boolean losesOne =
+          !PagingPolicy.isPager(now.routing(), receiver)
+              && earlier.containsAll(current)
+              && !current.containsAll(earlier);
+      return Optional.of(
+              "takes an integration of the receiver \"%s\" from %s"
+                  .formatted(receiver, Loss.ALERTS))
+          .filter(any -> losesPager || losesOne);
+    }
+    boolean isReplaced =
+        !now.routing().receivers().containsKey(receiver)
+            && reached.stream()
+                .anyMatch(
+                    each ->
+                        !before.routing().receivers().containsKey(each)
+                            || integrationsOf(now, each)
+                                .containsAll(integrationsOf(before, receiver)));
+    return Optional.of(
+            "keeps %s from reaching the receiver \"%s\"".formatted(Loss.ALERTS, receiver))
+        .filter(any -> losesPager || !isReplaced);
+  }
+
+  private static List<String> integrationsOf(Router router, String receiver) {
+    return router.integrationsOf(receiver).stream().map(Integration::list).toList();
+  }
+
+  private Loss loss(Loss.Kind kind, String effect, Stage stage, List<Fact> evidence) {
+    AlertName alert = passage.current().name();
+    return new Loss(
+        kind,
+        effect,
+        alert.name(),
+        List.of(alert),
+        List.of(),
+        evidence,
+        Places.linesOf(passage.before(), stage).toList(),
+        passage.now().stream().flatMap(way -> Places.linesOf(way, stage)).toList());
+  }
+}

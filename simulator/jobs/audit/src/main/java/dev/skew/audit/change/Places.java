@@ -1,0 +1,32 @@
+package dev.skew.audit.change;
+
+import dev.skew.audit.finding.Stage;
+import dev.skew.monitoring.evidence.Conclusion;
+import dev.skew.monitoring.evidence.Fact;
+import dev.skew.monitoring.evidence.Origin;
+import dev.skew.monitoring.evidence.Part;
+import dev.skew.monitoring.repository.ConfigFile;
+import java.util.stream.Stream;
+
+/** The lines on which something in one revision depends. */
+final class Places {
+
+  private Places() {}
+
+  static Stream<Origin> linesOf(ConfigFile section) {
+    return section.descendants().map(ConfigFile::origin);
+  }
+
+  static Stream<Origin> linesOf(Conclusion conclusion) {
+    return conclusion.evidence().stream().map(Fact::origin);
+  }
+
+  /** The settings that carry an alert through a stage. */
+  static Stream<Origin> linesOf(Answers.Way way, Stage stage) {
+    return Stream.of(
+            linesOf(way.at(stage)),
+            Stream.of(way.trace().alert().origin(), way.trace().server().origin()),
+            Supply.of(way.trace().relianceAt(stage)).possible().stream().map(Part::origin))
+        .flatMap(each -> each);
+  }
+}

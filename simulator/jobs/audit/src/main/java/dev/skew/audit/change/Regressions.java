@@ -1,0 +1,238 @@
+package dev.skew.audit.change;
+
+import dev.skew.audit.check.comment.Silences;
+import dev.skew.audit.finding.AlertName;
+import dev.skew.audit.finding.AuditFinding;
+import dev.skew.monitoring.evidence.Answer;
+import dev.skew.monitoring.evidence.Fact;
+import dev.skew.monitoring.evidence.Origin;
+import dev.skew.monitoring.repository.FileNames;
+import dev.skew.rehearse.meter.Sentences;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns what a change loses into findings, one for each edit. */
+public final class Regressions {
+  private static final int MAX_EFFECTS = 2;
+
+  private final Comparison comparison;
+  private final List<Edit> edits;
+  private final Blame blame;
+  private final Acceptance acceptance;
+
+  /**
+   * The findings of the current revision, with those of the comparison.
+   *
+   * @param accepted the regressions that comments accept
+   */
+  public record Result(List<AuditFinding> findings, List<Silences.Silenced> accepted) {}
+
+  /**
+   * Compares two revisions.
+   *
+   * @param audit audits the current revision without one of the edits
+   */
+  public Regressions(Answers before, Answers now, Function<Revision, Answers> audit) {
+    this.comparison = new Comparison(before, now);
+    this.edits = Edits.between(before.revision(), now.revision());
+    this.blame = new Blame(comparison, edits, audit);
+    this.acceptance = new Acceptance(comparison);
+  }
+
+  /** An earlier finding, with the names that its alerts have now. */
+  public UnaryOperator<AuditFinding> renaming() {
+    Map<AlertName, AlertName> names = new HashMap<>(); // never iterated
+    for (Answers.Alert each : comparison.before().alerts()) {
+      comparison.alerts().successorOf(each).ifPresent(now -> names.put(each.name(), now.name()));
+    }
+    return finding ->
+        finding.affecting(
+            finding.alerts().stream().map(each -> names.getOrDefault(each, each)).toList());
+  }
+
+  /** How much the comparison covers. */
+  public Baseline.Coverage coverage() {
+    List<Answers.Alert> earlier = comparison.before().alerts();
+    return new Baseline.Coverage(
+        earlier.stream().filter(each -> each.isWired() == Answer.YES).count(),
+        earlier.stream().filter(each -> each.isWired() == Answer.UNKNOWN).count(),
+        comparison.earlierFeeds().stream()
+            .filter(each -> each.works().isPossible())
+            .map(each -> each.job().part())
+            .distinct()
+            .count(),
+        comparison.alerts().removed().stream().map(each -> each.name().name()).toList());
+  }
+
+  /**
+   * Adds the regressions to the findings of the current revision. A new defect that already reports
+   * the effect of an edit gets the edit as evidence instead.
+   *
+   * @param newDefects the errors and warnings among the findings that the earlier revision lacks
+   * @param newlySilenced the silenced findings that the earlier revision lacks
+   */
+  public Result addTo(
+      List<AuditFinding> findings,
+      List<AuditFinding> newDefects,
+      List<AuditFinding> newlySilenced) {
+    List<Loss> losses =
+        comparison.losses().stream()
+            .filter(loss -> newlySilenced.stream().noneMatch(each -> reports(each, loss)))
+            .toList();
+    Result result = new Result(new ArrayList<>(findings), new ArrayList<>());
+    if (blame.hasSuspects()) {
+      for (Blame.Cause cause : blame.causesOf(losses)) {
+        report(Optional.of(cause.edit()), cause.losses(), newDefects, result);
+      }
+    } else {
+      report(Optional.empty(), losses, newDefects, result);
+    }
+    unreadEdits().ifPresent(result.findings::add);
+    result.findings.sort(
+        Comparator.comparing(AuditFinding::level).thenComparing(AuditFinding::place));
+    return result;
+  }
+
+  private static boolean reports(AuditFinding finding, Loss loss) {
+    return !Collections.disjoint(finding.broken(), loss.parts())
+        || (!loss.alerts().isEmpty() && finding.alerts().containsAll(loss.alerts()));
+  }
+
+  private void report(
+      Optional<Edit> edit, List<Loss> losses, List<AuditFinding> newDefects, Result result) {
+    Optional<AuditFinding> known =
+        newDefects.stream()
+            .filter(each -> losses.stream().anyMatch(loss -> reports(each, loss)))
+            .findFirst();
+    if (known.isPresent()) {
+      List<Fact> cause =
+          edit
+              .map(Edit::describe)
+              .filter(each -> !each.origin().equals(known.get().place()))
+              .stream()
+              .toList();
+      result.findings.replaceAll(
+          each -> isSameDefect(each, known.get()) ? each.startingWith(cause) : each);
+      return;
+    }
+    List<Loss> open = new ArrayList<>();
+    Map<Fact, List<Loss>> accepted = new LinkedHashMap<>();
+    for (Loss loss : losses) {
+      List<AlertName> rest =
+          loss.alerts().stream().filter(each -> acceptance.reasonFor(each).isEmpty()).toList();
+      Optional<Fact> reason =
+          acceptance
+              .reasonFor(edit, loss)
+              .or(
+                  () ->
+                      loss.alerts().stream()
+                          .filter(any -> rest.isEmpty())
+                          .findFirst()
+                          .flatMap(acceptance::reasonFor));
+      if (reason.isPresent()) {
+        accepted.computeIfAbsent(reason.get(), key -> new ArrayList<>()).add(loss);
+      } else {
+        open.add(loss.withAlerts(rest));
+      }
+    }
+    accepted.forEach(
+        (reason, same) -> result.accepted.add(new Silences.Silenced(finding(edit, same), reason)));
+    if (!open.isEmpty()) {
+      result.findings.add(finding(edit, open));
+    }
+  }
+
+  private static boolean isSameDefect(AuditFinding first, AuditFinding second) {
+    return first.place().equals(second.place()) && first.message().equals(second.message());
+  }
+
+  private static AuditFinding finding(Optional<Edit> edit, List<Loss> all) {
+    List<Loss> regressions =
+        all.stream().filter(each -> each.kind() == Loss.Kind.REGRESSION).toList();
+    List<Loss> losses = regressions.isEmpty() ? all : regressions;
+    List<AlertName> alerts = losses.stream().flatMap(each -> each.alerts().stream()).toList();
+    Optional<Fact> cause = edit.map(Edit::describe);
+    Origin place =
+        cause
+            .map(Fact::origin)
+            .or(() -> alerts.stream().map(AlertName::origin).findFirst())
+            .orElse(Origin.ASSUMED);
+    String subject =
+        edit.map(each -> FileNames.lastTwo(each.version().path())).orElse(losses.get(0).subject());
+    AuditFinding finding =
+        regressions.isEmpty()
+            ? ChangeChecks.NOT_COMPARED.note(
+                place,
+                messageOf(losses),
+                "after the deployment, run skew audit with the address of the server")
+            : ChangeChecks.REGRESSION.warning(
+                place,
+                messageOf(losses),
+                "undo the edit or adapt the monitoring to it; if it is intended, add the comment # skew ignore regression %s: REASON"
+                    .formatted(subject));
+    return finding
+        .affecting(alerts)
+        .because(cause.stream().toList())
+        .because(losses.stream().flatMap(each -> each.evidence().stream()).toList());
+  }
+
+  private static String messageOf(List<Loss> losses) {
+    Map<String, Set<AlertName>> byEffect = new LinkedHashMap<>();
+    losses.forEach(
+        each ->
+            byEffect
+                .computeIfAbsent(each.effect(), key -> new LinkedHashSet<>())
+                .addAll(each.alerts()));
+    String effects =
+        byEffect.entrySet().stream()
+            .limit(MAX_EFFECTS)
+            .map(
+                each ->
+                    each.getKey()
+                        .replace(Loss.ALERTS, Sentences.count(each.getValue().size(), "alert")))
+            .collect(Collectors.joining(", and "));
+    int further = byEffect.size() - MAX_EFFECTS;
+    return "the change "
+        + effects
+        + (further > 0 ? "; it has " + Sentences.count(further, "further effect") : "");
+  }
+
+  /** The edits in files about monitoring that either revision could not read. */
+  private Optional<AuditFinding> unreadEdits() {
+    Set<String> unread =
+        Stream.of(comparison.before(), comparison.now())
+            .flatMap(
+                answers ->
+                    answers.wiring().unread().stream()
+                        .filter(each -> !each.subjects().isEmpty())
+                        .map(each -> answers.revision().pathOf(each.origin())))
+            .collect(Collectors.toSet());
+    List<Fact> facts =
+        edits.stream()
+            .filter(each -> each.hasEffect() && unread.contains(each.version().path()))
+            .map(Edit::describe)
+            .toList();
+    return facts.stream()
+        .findFirst()
+        .map(
+            first ->
+                ChangeChecks.NOT_COMPARED
+                    .note(
+                        first.origin(),
+                        "the change touches monitoring that Skew could not read",
+                        "add --render for a Helm chart, or review these edits yourself")
+                    .because(facts));
+  }
+}

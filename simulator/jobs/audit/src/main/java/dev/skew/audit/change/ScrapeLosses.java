@@ -1,0 +1,286 @@
+package dev.skew.audit.change;
+
+import dev.skew.audit.trace.Reliance;
+import dev.skew.monitoring.evidence.Answer;
+import dev.skew.monitoring.evidence.Origin;
+import dev.skew.monitoring.evidence.Part;
+import dev.skew.monitoring.evidence.Spellings;
+import dev.skew.monitoring.prometheus.PrometheusServer;
+import dev.skew.monitoring.repository.FileNames;
+import dev.skew.monitoring.ruler.RemoteRuler;
+import dev.skew.observe.lint.ExprTrees;
+import dev.skew.observe.promql.Expr.VectorSelector;
+import dev.skew.observe.promql.PromqlEngine;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the workloads that stop being scraped, and the alerts that lose one of their jobs. */
+final class ScrapeLosses {
+  private final Comparison comparison;
+  private final List<Feed> earlier;
+  private final List<Feed> current;
+  private final Pairs<Feed> feeds;
+  private final List<Reader> readers;
+
+  /** An alert of both revisions, with the jobs and targets that supply it in each. */
+  private record Reader(Comparison.Passage passage, Supply before, Supply now) {
+
+    static Reader of(Comparison.Passage passage) {
+      return new Reader(
+          passage,
+          Supply.of(passage.before().trace().series().reliance()),
+          Supply.of(
+              passage.now().map(way -> way.trace().series().reliance()).orElse(Reliance.NONE)));
+    }
+
+    boolean usesServerOf(Feed feed) {
+      PrometheusServer server = passage.before().trace().server();
+      return RemoteRuler.of(server).isPresent() || Comparison.isSame(server, feed.server());
+    }
+
+    /** A rule that now selects other series may have given up a job on purpose. */
+    boolean selectsTheSame() {
+      return selectorsOf(passage.earlier()).equals(selectorsOf(passage.current()));
+    }
+
+    private static List<String> selectorsOf(Answers.Alert alert) {
+      return ExprTrees.walk(alert.rule().expression(), VectorSelector.class)
+          .map(PromqlEngine::format)
+          .toList();
+    }
+  }
+
+  ScrapeLosses(Comparison comparison, List<Comparison.Passage> passages) {
+    this.comparison = comparison;
+    this.earlier =
+        comparison.earlierFeeds().stream().filter(each -> each.works().isPossible()).toList();
+    this.current =
+        comparison.currentFeeds().stream()
+            .sorted(Comparator.comparing((Feed each) -> each.works().answer()).reversed())
+            .toList();
+    this.readers = passages.stream().map(Reader::of).filter(Reader::selectsTheSame).toList();
+    this.feeds =
+        new Pairs<>(
+            earlier,
+            current,
+            List.of(
+                each -> List.of(serverOf(each), workloadOf(each), each.job().name()),
+                each ->
+                    List.of(serverOf(each), workloadOf(each), each.addresses(), each.endpoint()),
+                each -> List.of(workloadOf(each), each.job().name()),
+                each -> each.workload().isEmpty() ? each.addresses() : List.of(workloadOf(each))));
+  }
+
+  /** Names the server of an earlier or a current feed as the current revision does. */
+  private Part serverOf(Feed feed) {
+    return comparison.servers().successorOf(feed.server()).orElse(feed.server()).part();
+  }
+
+  private List<String> workloadOf(Feed feed) {
+    return feed.workload()
+        .map(each -> comparison.workloads().successorOf(each).orElse(each))
+        .map(each -> List.of(each.kind(), each.name(), each.path()))
+        .orElse(List.of());
+  }
+
+  List<Loss> all() {
+    return earlier.stream().flatMap(each -> lossOf(each).stream()).toList();
+  }
+
+  private Optional<Loss> lossOf(Feed feed) {
+    Optional<Feed> successor = feeds.successorOf(feed);
+    if (successor.filter(each -> worksAsWell(each, feed)).isPresent()) {
+      return lostReaders(feed, successor.get()).or(() -> otherEndpoint(feed, successor.get()));
+    }
+    if (comparison.servers().successorOf(feed.server()).isEmpty()
+        && !comparison.now().wiring().servers().isEmpty()) {
+      return Optional.empty(); // the environment has ended, or its alerts tell the loss
+    }
+    Optional<Feed> sameJob =
+        successor.or(
+            () ->
+                onServerOf(feed)
+                    .filter(each -> each.job().name().equals(feed.job().name()))
+                    .findFirst());
+    Optional<Workloads.Workload> workload =
+        feed.workload().flatMap(comparison.workloads()::successorOf);
+    if (workload.isPresent() && !isScrapedOtherwise(feed)) {
+      return Optional.of(unscraped(feed, workload.get(), sameJob));
+    }
+    List<Reader> deprived = deprivedReaders(feed, reader -> feed.isAmong(reader.before.meant()));
+    boolean isRetired =
+        feed.workload().isPresent() ? workload.isEmpty() : hasEndedWithWorkload(feed);
+    boolean isLeftBehind =
+        sameJob
+            .filter(
+                each ->
+                    feeds.isAdded(each) && each.workload().isEmpty() && !hasAddressOutside(each))
+            .isPresent();
+    return (deprived.isEmpty() || (isRetired && !isLeftBehind))
+        ? Optional.empty()
+        : Optional.of(lostJob(feed, sameJob, deprived));
+  }
+
+  private static boolean worksAsWell(Feed now, Feed before) {
+    return now.works().answer().compareTo(before.works().answer()) >= 0
+        || AlertLosses.isUnreadable(now.works());
+  }
+
+  private Stream<Feed> onServerOf(Feed feed) {
+    Part server = serverOf(feed);
+    return current.stream().filter(each -> each.server().part().equals(server));
+  }
+
+  /** A release has many programs, so one of its jobs does not make up for another. */
+  private boolean isScrapedOtherwise(Feed feed) {
+    return !feed.workload().orElseThrow().isInstallation()
+        && onServerOf(feed)
+            .anyMatch(each -> workloadOf(each).equals(workloadOf(feed)) && worksAsWell(each, feed));
+  }
+
+  private Loss unscraped(Feed feed, Workloads.Workload workload, Optional<Feed> sameJob) {
+    List<Reader> deprived = deprivedReaders(feed, reader -> feed.isAmong(reader.before.meant()));
+    if (sameJob.filter(each -> feeds.isAdded(each) && hasAddressOutside(each)).isPresent()) {
+      String effect =
+          "points the job %s at an address that may not be that of %s"
+              .formatted(feed.job().name(), workload);
+      return loss(Loss.Kind.UNDECIDED, effect, feed, sameJob, deprived);
+    }
+    boolean isSuspected =
+        feeds.successorOf(feed).filter(each -> each.works().isPossible()).isPresent();
+    boolean hasOtherJobs =
+        onServerOf(feed)
+            .anyMatch(each -> workloadOf(each).equals(workloadOf(feed)) && worksAsWell(each, feed));
+    String effect =
+        (isSuspected ? "may stop " : "stops ")
+            + (hasOtherJobs ? "the job " + feed.job().name() + " of " : "the scraping of ")
+            + workload;
+    return loss(Loss.Kind.REGRESSION, effect, feed, sameJob, deprived);
+  }
+
+  /**
+   * Whether a job works as far as is known, with a host that DNS or a variable can lead anywhere.
+   */
+  private static boolean hasAddressOutside(Feed feed) {
+    return feed.workload().isEmpty()
+        && feed.works().answer() == Answer.YES
+        && feed.targets().stream()
+            .anyMatch(
+                each ->
+                    each.address()
+                        .map(
+                            address ->
+                                address.isLoopback()
+                                    || (address.host().contains(".")
+                                        && !address.host().contains(".svc")))
+                        .orElseGet(
+                            () ->
+                                feed.job()
+                                    .settings()
+                                    .filter(job -> job.has("static_configs"))
+                                    .isPresent()));
+  }
+
+  /** Whether the change also removes a workload or an alert that an outside job seems to be for. */
+  private boolean hasEndedWithWorkload(Feed feed) {
+    String directory =
+        FileNames.directory(comparison.before().revision().pathOf(feed.job().origin()));
+    List<String> words = List.of(feed.job().name().split("/", -1));
+    return comparison.workloads().removed().stream()
+            .anyMatch(
+                each ->
+                    FileNames.directory(each.path()).equals(directory)
+                        || words.stream()
+                            .anyMatch(
+                                word ->
+                                    word.equals(each.name())
+                                        || Spellings.areRelated(word, each.name())))
+        || comparison.alerts().removed().stream()
+            .flatMap(each -> each.ways().stream())
+            .anyMatch(each -> feed.isAmong(Supply.of(each.trace().series().reliance()).meant()));
+  }
+
+  /** The alerts that the job no longer supplies, although it still runs. */
+  private Optional<Loss> lostReaders(Feed feed, Feed successor) {
+    List<Reader> deprived =
+        deprivedReaders(
+            feed,
+            reader ->
+                (feed.isAmong(reader.before.meant()) && !successor.isAmong(reader.now.possible()))
+                    || (feed.isAmong(reader.before.possible())
+                        && reader.passage.current().metrics().stream()
+                            .anyMatch(metric -> successor.drops(metric) && !feed.drops(metric))));
+    return deprived.isEmpty()
+        ? Optional.empty()
+        : Optional.of(lostJob(feed, Optional.of(successor), deprived));
+  }
+
+  /** The readers that lose a feed, and for which the change adds no other. */
+  private List<Reader> deprivedReaders(Feed feed, Predicate<Reader> losesFeed) {
+    List<Reader> losing =
+        readers.stream().filter(each -> each.usesServerOf(feed) && losesFeed.test(each)).toList();
+    if (losing.isEmpty()) {
+      return losing;
+    }
+    List<Feed> added =
+        feeds.added().stream()
+            .filter(
+                each ->
+                    each.works().answer() == Answer.YES
+                        && !each.job().name().equals(feed.job().name()))
+            .toList();
+    return losing.stream()
+        .filter(reader -> added.stream().noneMatch(each -> each.isAmong(reader.now.meant())))
+        .toList();
+  }
+
+  /** The files rarely show at which path and port a program answers. */
+  private Optional<Loss> otherEndpoint(Feed feed, Feed successor) {
+    boolean isMoved =
+        feed.works().answer() == Answer.YES
+            && successor.endpoint().size() == feed.endpoint().size()
+            && !successor.endpoint().equals(feed.endpoint());
+    return isMoved
+        ? Optional.of(
+            loss(
+                Loss.Kind.UNDECIDED,
+                "points the job " + successor.job().name() + " at another path or port",
+                feed,
+                Optional.of(successor),
+                List.of()))
+        : Optional.empty();
+  }
+
+  private Loss lostJob(Feed feed, Optional<Feed> successor, List<Reader> deprived) {
+    String effect =
+        "takes the series of the job %s from %s".formatted(feed.job().name(), Loss.ALERTS);
+    return loss(Loss.Kind.REGRESSION, effect, feed, successor, deprived);
+  }
+
+  private Loss loss(
+      Loss.Kind kind, String effect, Feed feed, Optional<Feed> successor, List<Reader> deprived) {
+    Stream<Origin> ofWorkload =
+        feed.workload().flatMap(comparison.workloads()::successorOf).stream()
+            .flatMap(each -> each.definitions().stream())
+            .flatMap(Places::linesOf);
+    return new Loss(
+        kind,
+        effect,
+        feed.workload().map(Workloads.Workload::name).orElse(feed.job().name()),
+        deprived.stream().map(each -> each.passage.current().name()).distinct().toList(),
+        successor.stream()
+            .flatMap(
+                each -> Stream.concat(Stream.of(each.job().part()), each.targetParts().stream()))
+            .toList(),
+        successor.stream()
+            .filter(each -> each.works().answer() != Answer.YES)
+            .flatMap(each -> each.works().evidence().stream())
+            .filter(each -> !each.isAssumed())
+            .toList(),
+        feed.lines().toList(),
+        Stream.concat(successor.stream().flatMap(Feed::lines), ofWorkload).toList());
+  }
+}

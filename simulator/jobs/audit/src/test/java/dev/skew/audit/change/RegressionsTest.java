@@ -1,0 +1,285 @@
+package dev.skew.audit.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.audit.Audit;
+import dev.skew.audit.Clusters;
+import dev.skew.audit.Outcome;
+import dev.skew.audit.Team;
+import dev.skew.audit.finding.AuditFinding;
+import dev.skew.audit.format.AuditDocument;
+import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.runs.document.TerminalWriter;
+import dev.skew.testkit.Checkout;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Changes that break something although no other check fails for them, and harmless ones. */
+class RegressionsTest {
+  private static final String RULES = "ops/alerts/shop.yml";
+  private static final String SETTINGS = "ops/prometheus.yml";
+  private static final String WEB_JOB =
+      "  - job_name: storefront\n    static_configs: [{ targets: [\"web:8080\"] }]\n";
+  private static final Team CLUSTER = Clusters.WITH_OPERATOR;
+
+  /** No alert names the job of the application. */
+  private static final Team COMPOSE = Team.ON_COMPOSE.replacing("up{job=\"storefront\"}", "up");
+
+  private static final Team ANY_TARGET =
+      CLUSTER
+          .replacing("up{job=\"checkout\"}", "up")
+          .adding("edge.yaml", CLUSTER.files().get("monitor.yaml").replace("front", "edge"));
+
+  @Test
+  void aDeletedMonitorFailsAtItsFileAndNamesTheAlerts() {
+    Team before = team("monitor-removed");
+
+    assertThat(before.without("monitor.yaml").since(before).newDefects())
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.place()).hasToString("monitor.yaml:1");
+              assertThat(finding.message()).contains("stops the scraping of the Deployment orders");
+              assertThat(finding.alerts()).hasToString("[OrdersSlow]");
+            });
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          labels: { tier: front }     | labels: { role: other }     | shop.yaml:9
+          matchLabels: { tier: front } | matchLabels: { a: b }      | monitor.yaml:4
+          selector: { app: checkout } | selector: { app: cart }     | shop.yaml:10
+          """)
+  void aWorkloadThatLosesItsMonitorFailsAlthoughTheAlertStaysWired(
+      String text, String replacement, String line) {
+    Audit audit = ANY_TARGET.replacing(text, replacement).since(ANY_TARGET);
+
+    assertThat(audit.newDefects())
+        .singleElement()
+        .extracting(each -> each.place().toString())
+        .isEqualTo(line);
+  }
+
+  @Test
+  void aRemovedAnnotationFails() {
+    Team before =
+        Clusters.keepingPods("pod_annotation_prometheus_io_scrape", "true")
+            .replacing("annotations: {}", "annotations: { prometheus.io/scrape: 'true' }");
+
+    assertThat(defects(before, before.replacing("prometheus.io/scrape: 'true'", "")))
+        .contains("Deployment checkout");
+  }
+
+  @Test
+  void theEditThatDidItIsFoundAmongOthers() {
+    Team now =
+        ANY_TARGET
+            .replacing("image: shop", "image: 'shop:2'")
+            .replacing("selector: { app: checkout }", "selector: { app: cart }");
+
+    assertThat(defects(ANY_TARGET, now)).startsWith("shop.yaml:10: ").hasLineCount(1);
+  }
+
+  @Test
+  void aDeletedJobIsShownAtItsEarlierLine() {
+    assertThat(defects(COMPOSE, COMPOSE.replacing(WEB_JOB, "")))
+        .isEqualTo(SETTINGS + ":6: the change stops the scraping of the service web");
+  }
+
+  @Test
+  void aRenamedServiceIsStillExpectedToBeScraped() {
+    Team before = COMPOSE.replacing("expr: up ==", "expr: node_load1 ==");
+
+    assertThat(defects(before, before.replacing("web: {", "shop: {")))
+        .contains("compose.yaml:2: ", "service shop");
+  }
+
+  @Test
+  void anAlertMustNotLoseOneOfItsJobs() {
+    Team before = Team.ON_COMPOSE.replacing("job=\"storefront\"", "job=~\"store.*|machines\"");
+
+    assertThat(defects(before, before.replacing("job_name: storefront", "job_name: web")))
+        .contains("takes the series of the job storefront from 1 alert");
+  }
+
+  @Test
+  void aJobOutsideTheFilesCountsIfAnAlertReadsIt() {
+    String job =
+        "  - { job_name: remote, static_configs: [{ targets: ['a.test:80', 'b.test:80'] }] }\n";
+    Team before = COMPOSE.adding(SETTINGS, job);
+
+    assertThat(defects(before, COMPOSE)).contains("the job remote");
+    assertThat(defects(before, before.replacing(", 'b.test:80'", ""))).isEmpty();
+  }
+
+  @Test
+  void aMetricThatOneOfSeveralApplicationsDropsFails() {
+    Team before =
+        COMPOSE
+            .replacing("node_load5", "queue_length")
+            .replacing(
+                WEB_JOB,
+                "  - { job_name: b, static_configs: [{ targets: ['b.test:80'] }] }\n" + WEB_JOB);
+    String drop =
+        "    metric_relabel_configs: [{ action: drop, source_labels: [__name__], regex: queue.* }]\n";
+
+    assertThat(defects(before, before.adding(SETTINGS, drop))).contains("the job storefront");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          severity: critical | severity: warning | keeps 1 alert from reaching the receiver "pager"
+          pagerduty_configs: [{ routing_key: hunter2 }] | slack_configs: [{ api_url: 'https://chat.test/b' }] | takes an integration
+          - { receiver: outside, matchers: [alertname=Heartbeat] } | '' | the receiver "outside"
+          """)
+  void anAlertMustKeepItsPager(String text, String replacement, String message) {
+    assertThat(defects(COMPOSE, COMPOSE.replacing(text, replacement))).contains(message);
+  }
+
+  @Test
+  void anAlertMustNotBecomeUnknownOrVanishWithItsFile() {
+    assertThat(defects(CLUSTER, CLUSTER.without("routing.yaml")))
+        .contains("routing.yaml:1: ", "1 alert unknown");
+    assertThat(defects(CLUSTER, CLUSTER.without("rules.yaml"))).contains("removes 1 alert");
+  }
+
+  @Test
+  void eachEnvironmentIsComparedWithItself() {
+    String config = Team.PROMETHEUS.replace("rules/*", "../ops/alerts/*");
+    Team plain =
+        COMPOSE.without("compose.yaml").without(SETTINGS).adding("east/prometheus.yml", config);
+    Team before = plain.adding("west/prometheus.yml", config);
+
+    assertThat(
+            defects(before, plain.adding("west/prometheus.yml", config.replace("rule_files", "#"))))
+        .startsWith("west/prometheus.yml:2: ");
+    assertThat(defects(before, plain)).isEmpty();
+  }
+
+  @Test
+  void aDefectThatAnotherCheckReportsGetsTheEditAsEvidence() {
+    Audit audit =
+        Team.ON_COMPOSE.replacing("job_name: storefront", "job_name: web").since(Team.ON_COMPOSE);
+
+    assertThat(audit.newDefects()).map(AuditFinding::check).containsExactly("not-scraped");
+    assertThat(audit.newDefects().get(0).evidence().get(0).origin()).hasToString(SETTINGS + ":6");
+  }
+
+  @Test
+  void harmlessChangesPass() {
+    String rules = COMPOSE.files().get(RULES);
+    List<Team> changes =
+        List.of(
+            COMPOSE.replacing("v3.5.0", "v3.6.0"),
+            COMPOSE.replacing("WebDown", "TargetDown"),
+            COMPOSE.without(RULES).adding("ops/alerts/all.yml", rules),
+            COMPOSE.replacing("job_name: storefront", "job_name: web"),
+            COMPOSE.replacing("web: {", "shop: {").replacing("web:8080", "shop:8080"),
+            COMPOSE
+                .replacing("receiver: pager", "receiver: duty")
+                .replacing("name: pager", "name: duty"),
+            COMPOSE
+                .replacing(WEB_JOB, "")
+                .replacing("  web: { build: ., ports: [\"8081:8080\"] }\n", ""),
+            COMPOSE.withRules("{ alert: New, expr: 'other:rate > 1' }"));
+
+    assertThat(changes).allSatisfy(now -> assertThat(defects(COMPOSE, now)).isEmpty());
+    assertThat(defects(ANY_TARGET, ANY_TARGET.without("monitor.yaml").without("shop.yaml")))
+        .isEmpty();
+    assertThat(
+            defects(
+                CLUSTER,
+                CLUSTER.without("monitor.yaml").without("shop.yaml").without("rules.yaml")))
+        .isEmpty();
+  }
+
+  @Test
+  void aRenamedAlertKeepsItsKnownDefect() {
+    Team before = Team.ON_COMPOSE.replacing("job=\"storefront\"", "job=\"old\"");
+
+    assertThat(defects(before, before.replacing("WebDown", "OldDown"))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"monitor.yaml", "checkout"})
+  void aCommentThatTheChangeAddsAcceptsADeletedFile(String subject) {
+    String comment = "# skew ignore regression " + subject + ": a vendor watches it\n";
+    Team commented = ANY_TARGET.adding("servers.yaml", comment);
+    Audit audit = commented.without("monitor.yaml").since(ANY_TARGET);
+
+    assertThat(audit.newDefects()).isEmpty();
+    assertThat(audit.silenced())
+        .map(each -> each.reason().text())
+        .containsExactly("a vendor watches it");
+    assertThat(defects(commented, commented.without("monitor.yaml"))).isNotEmpty();
+  }
+
+  @Test
+  void aCommentAcceptsOnlyTheEditAtWhichItStands() {
+    String comment = "# skew ignore regression: intended\n";
+    Team accepted = COMPOSE.replacing(WEB_JOB, comment);
+
+    assertThat(defects(COMPOSE, accepted)).isEmpty();
+    assertThat(defects(COMPOSE, accepted.replacing("severity: critical", "severity: warning")))
+        .startsWith(RULES + ":6: ")
+        .hasLineCount(1);
+    assertThat(
+            defects(
+                COMPOSE,
+                COMPOSE.replacing("severity: critical }\n", "severity: warning } " + comment)))
+        .isEmpty();
+  }
+
+  @Test
+  void aCommentAtARuleAcceptsWhatItLoses() {
+    Team now =
+        COMPOSE
+            .replacing("    - { receiver: outside, matchers: [alertname=Heartbeat] }\n", "")
+            .replacing("alert: Heartbeat", "alert: Heartbeat # skew ignore regression: intended");
+
+    assertThat(defects(COMPOSE, now)).isEmpty();
+  }
+
+  @Test
+  void theReportSaysWhatCouldNotBeCompared() {
+    Team moved = COMPOSE.adding(SETTINGS, "    metrics_path: /stats\n");
+    Team rules = new Team(Map.of(RULES, Team.RULES));
+
+    assertThat(new Outcome(moved.since(COMPOSE)).findings()).isEqualTo("note not-compared");
+    assertThat(text(moved.since(COMPOSE))).contains("cannot judge").doesNotContain("no regression");
+    assertThat(text(rules.since(rules)))
+        .contains("only the findings")
+        .doesNotContain("no regression");
+    assertThat(text(COMPOSE.since(COMPOSE))).contains("3 wired alerts and 2 scrape jobs");
+  }
+
+  private static String text(Audit audit) {
+    return TerminalWriter.text(AuditDocument.of(audit, false)).replaceAll("\\s+", " ");
+  }
+
+  private static String defects(Team before, Team now) {
+    return now.since(before).newDefects().stream()
+        .map(each -> each.place() + ": " + each.message())
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static Team team(String name) {
+    Path directory =
+        Checkout.path("simulator/jobs/audit/src/test/resources/audit-cases").resolve(name);
+    return new Team(
+        RepositoryFile.at(directory).stream()
+            .collect(Collectors.toMap(RepositoryFile::path, each -> each.content().get())));
+  }
+}
