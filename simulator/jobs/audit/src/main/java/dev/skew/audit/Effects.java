@@ -2,6 +2,7 @@ package dev.skew.audit;
 
 import dev.skew.audit.change.Answers;
 import dev.skew.audit.finding.Stage;
+import dev.skew.audit.trace.Environment;
 import dev.skew.audit.trace.Reliance;
 import dev.skew.audit.trace.Trace;
 import dev.skew.audit.trace.TracedAlert;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Derives the answers for each alert from the findings, and tells each finding its alerts. */
 final class Effects {
@@ -35,12 +37,30 @@ final class Effects {
     this.impacts = impacts;
   }
 
-  /** One environment, such as that for development, may lose an alert on purpose. */
+  /**
+   * An environment such as that for development may lose an alert on purpose. The answer is that of
+   * the best way, unless a defect loses the alert in an environment for which no other makes up.
+   */
   AlertPath applyTo(TracedAlert alert) {
     List<Outcome> outcomes = alert.traces().stream().map(this::outcome).toList();
-    boolean hasClearWay = outcomes.stream().anyMatch(Outcome::isClear);
-    outcomes.forEach(each -> each.causes.forEach(impact -> impact.add(alert.name(), hasClearWay)));
-    return Collections.max(outcomes.stream().map(Outcome::path).toList(), BY_PROGRESS);
+    List<Environment> environments = Environment.ofWays(alert.traces());
+    List<Environment> clear =
+        IntStream.range(0, outcomes.size())
+            .filter(i -> outcomes.get(i).isClear())
+            .mapToObj(environments::get)
+            .toList();
+    List<Outcome> lost = new ArrayList<>();
+    for (int i = 0; i < outcomes.size(); i++) {
+      Outcome outcome = outcomes.get(i);
+      Environment own = environments.get(i);
+      boolean isSpared = clear.stream().anyMatch(each -> each.makesUpFor(own));
+      outcome.causes.forEach(impact -> impact.add(alert.name(), isSpared));
+      if (!isSpared && !clear.isEmpty() && outcome.causes.stream().anyMatch(Impact::isDefect)) {
+        lost.add(outcome);
+      }
+    }
+    return Collections.max(
+        (lost.isEmpty() ? outcomes : lost).stream().map(Outcome::path).toList(), BY_PROGRESS);
   }
 
   Answers.Alert answersFor(TracedAlert alert) {

@@ -8,6 +8,7 @@ import dev.skew.audit.finding.Stage;
 import dev.skew.monitoring.evidence.Conclusion;
 import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Fact;
+import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Part;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -63,6 +64,9 @@ final class Impact {
   AuditFinding weighed() {
     if (!harmed.isEmpty()) {
       return finding.affecting(List.copyOf(harmed));
+    }
+    if (check.harmsUnreadAlerts(finding)) {
+      return finding.because(Origin.ASSUMED.says("the team relies on the default alerts"));
     }
     boolean isRefusal = check.failsWithoutAlerts() && finding.level() == Level.ERROR;
     return (isRefusal ? finding : finding.asNote()).affecting(List.copyOf(spared));

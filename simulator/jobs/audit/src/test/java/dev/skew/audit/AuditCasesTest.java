@@ -78,6 +78,9 @@ class AuditCasesTest {
           ignored-namespaces      | NO         | empty-monitor
           monitor-port-number     | NO         | empty-monitor
           monitor-target-port     | NO         | empty-monitor
+          monitor-removed         | YES        | ''
+          job-is-monitor-name     | UNKNOWN    | not-scraped
+          default-alerts-blind    | ''         | not-selected
           """;
 
   @ParameterizedTest

@@ -48,6 +48,7 @@ class SilencesTest {
           """
       skew ignore-file not-scraped: ships in May | ''
       skew ignore-file not-loaded: ships in May  | error not-scraped
+      skew ignore-file not-scrapped: ships in May | error not-scraped, note invalid-ignore
       skew ignore-file not-scraped               | error not-scraped, note invalid-ignore
       """)
   void aCommentNeedsTheCheckAndAReason(String comment, String expected) {

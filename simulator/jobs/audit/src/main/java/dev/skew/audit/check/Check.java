@@ -17,6 +17,11 @@ public interface Check {
     return false;
   }
 
+  /** Whether a finding harms alerts that no file has, such as the default alerts of a chart. */
+  default boolean harmsUnreadAlerts(AuditFinding finding) {
+    return false;
+  }
+
   /** Why an alert is unknown if a finding that is no error breaks one of its parts. */
   default Doubt doubt() {
     return Doubt.SUSPECTED_DEFECT;

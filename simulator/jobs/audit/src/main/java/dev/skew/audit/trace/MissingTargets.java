@@ -104,7 +104,7 @@ final class MissingTargets {
                 .toList()
             : named;
     return Optional.of(
-        (isEvident && !mayRenameJobs(best))
+        (isEvident && !mayRenameJobs(best, onJob.get(0)))
                 || meant.filter(onJob.get(0).value()::equalsIgnoreCase).isPresent()
             ? withoutTarget(request, compared, Level.ERROR, List.of(NO_OTHER_JOB))
             : withoutTarget(request, compared, Level.NOTE, doubts));
@@ -123,11 +123,15 @@ final class MissingTargets {
   }
 
   /** Whether something that Skew has not read can give the same targets another job. */
-  private boolean mayRenameJobs(Sources best) {
+  private boolean mayRenameJobs(Sources best, LabelMatcher onJob) {
+    // A relay for other programs would hardly give its series the name of a monitor.
+    boolean namesMonitor =
+        !(server.rules() instanceof RulePatterns) && jobOfNamesake(onJob.value()).isPresent();
     boolean hasUnreadJobs = server.hasUnknownJobs() && server.rules() instanceof RulePatterns;
     return hasUnreadJobs
         || !server.otherSources().isEmpty()
-        || best.scrapes().stream().anyMatch(each -> each.isDiscovered() || each.program().isRelay())
+        || best.scrapes().stream()
+            .anyMatch(each -> each.isDiscovered() || (each.program().isRelay() && !namesMonitor))
         || server.jobs().stream()
             .filter(job -> job.otherLabels().isPresent())
             .flatMap(job -> job.settings().stream())

@@ -1,7 +1,10 @@
 package dev.skew.monitoring.chart;
 
 import dev.skew.monitoring.evidence.Fact;
+import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.ConfigFile;
+import dev.skew.monitoring.repository.Manifest;
+import dev.skew.monitoring.repository.Provenance;
 import dev.skew.monitoring.repository.Release;
 import dev.skew.monitoring.repository.Repository;
 import java.util.List;
@@ -11,6 +14,8 @@ import java.util.stream.Stream;
 
 /** The rules that kube-prometheus-stack and victoria-metrics-k8s-stack install by default. */
 public final class DefaultRules {
+  public static final String READ_MONITOR = "installs default alerts that read these series";
+
   /** Their names have the form level:metric:operations, and vary in the last part by version. */
   private static final Pattern RECORDED =
       Pattern.compile(
@@ -62,6 +67,24 @@ public final class DefaultRules {
   /** A release whose default rules record a metric. */
   public static Optional<Fact> recording(String metric, Repository repository) {
     return RECORDED.matcher(metric).matches() ? in(repository) : Optional.empty();
+  }
+
+  /** The release that generates a monitor for its own default rules. No rule reads Grafana. */
+  public static Optional<Fact> reading(Manifest monitor, Repository repository) {
+    if (monitor.provenance().kind() != Provenance.Kind.RENDERED
+        || monitor.name().endsWith("grafana")) {
+      return Optional.empty();
+    }
+    Origin place = monitor.file().origin();
+    return installing(repository)
+        .filter(
+            each ->
+                each.origin().equals(place)
+                    || each.layers().stream()
+                        .flatMap(ConfigFile::descendants)
+                        .anyMatch(value -> value.origin().equals(place)))
+        .findFirst()
+        .map(each -> each.origin().says(READ_MONITOR));
   }
 
   private static Stream<Release> installing(Repository repository) {

@@ -36,7 +36,8 @@ record NotLoadedCheck(CheckInfo info) implements Check {
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
-    List<AuditFinding> findings = new ArrayList<>();
+    List<AuditFinding> findings =
+        new ArrayList<>(new RulesOutsideProduction(inspection, info).findings());
     MissingOperator operator = new MissingOperator(inspection.wiring());
     for (PlacedUnit placed : inspection.units()) {
       RuleUnit unit = placed.unit();

@@ -5,6 +5,7 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.monitoring.Wiring;
+import dev.skew.monitoring.chart.DefaultRules;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.operator.Operator;
 import dev.skew.monitoring.operator.Unselected;
@@ -26,19 +27,25 @@ record NotSelectedCheck(CheckInfo info) implements Check {
     List<Selectable> monitors = Selectable.monitorsOf(wiring);
     monitors.stream()
         .filter(each -> !each.isSelected().isPossible())
-        .forEach(
-            each ->
-                findings.add(
-                    report(
-                            new Unselected(
-                                each.resource(), each.isSelected().evidence(), each.parts()))
-                        .unless(doubt)));
+        .forEach(each -> findings.add(report(each, wiring).unless(doubt)));
     List<Selectable> all =
         Stream.concat(Selectable.rulesOf(inspection).stream(), monitors.stream())
             .filter(each -> !each.resource().isGenerated())
             .toList();
     findings.addAll(new OddResources(wiring, info).among(all));
     return findings;
+  }
+
+  @Override
+  public boolean harmsUnreadAlerts(AuditFinding finding) {
+    return finding.evidence().stream()
+        .anyMatch(each -> each.text().equals(DefaultRules.READ_MONITOR));
+  }
+
+  private AuditFinding report(Selectable monitor, Wiring wiring) {
+    return report(
+            new Unselected(monitor.resource(), monitor.isSelected().evidence(), monitor.parts()))
+        .because(DefaultRules.reading(monitor.resource(), wiring.repository()).stream().toList());
   }
 
   private AuditFinding report(Unselected unselected) {
