@@ -5,7 +5,7 @@ inputs:
     description: audit, check or tune. The default is audit, or check if there is a project or arguments but no since.
     default: ""
   since:
-    description: A branch or commit, such as the base of a pull request. The audit fails only for newer findings. Needs a checkout with fetch-depth 0.
+    description: A branch or commit, such as the base of a pull request. The audit fails only for newer findings and regressions. Needs a checkout with fetch-depth 0.
     default: ""
   arguments:
     description: Files and options, one per line, without quotes. They are not read by a shell.

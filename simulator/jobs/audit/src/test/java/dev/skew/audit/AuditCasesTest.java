@@ -79,7 +79,7 @@ class AuditCasesTest {
           monitor-port-number     | NO         | empty-monitor
           monitor-target-port     | NO         | empty-monitor
           monitor-removed         | YES        | ''
-          job-is-monitor-name     | UNKNOWN    | not-scraped
+          job-is-monitor-name     | NO         | not-scraped
           default-alerts-blind    | ''         | not-selected
           """;
 

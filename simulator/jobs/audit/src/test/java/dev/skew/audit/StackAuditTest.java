@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.monitoring.evidence.Answer;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -191,8 +192,11 @@ class StackAuditTest {
                 "- op: replace\n  path: /stringData/alertmanager.yaml\n  value: |\n" + silent)
             : team.adding("prod/patch.yaml", secret + silent);
     assertThat(isWired(patched)).isEqualTo(Answer.NO);
-    assertThat(isWired(patched.adding("dev/kustomization.yaml", "resources: [../base]")))
-        .isEqualTo(Answer.YES);
+    Team both = patched.adding("dev/kustomization.yaml", "resources: [../base]");
+    assertThat(isWired(both)).isEqualTo(Answer.NO);
+    Map<String, String> staged = new TreeMap<>();
+    both.files().forEach((name, text) -> staged.put(name.replace("prod/", "staging/"), text));
+    assertThat(isWired(new Team(staged))).isEqualTo(Answer.YES);
   }
 
   @ParameterizedTest
