@@ -196,7 +196,7 @@ class ForkIT {
         timeline: [{ at: 5s, for: %s, fault: chaos replication stop --nodes mysql-1 }]
         """;
     RunRequest lagging = RunRequest.of(TestScenarios.read(scenario.formatted(faultLength)), 1);
-    return compare(Fork.of(lagging, seconds(6), List.of(at(6, command)), List.of()));
+    return compare(Fork.of(lagging, seconds(6), List.of(commands), List.of()));
   }
 
   private static List<String> gains(RunComparison comparison) {
