@@ -71,9 +71,11 @@ const OUTCOMES = [
   "gap",
   "conditional",
   "stops-work",
+  "unnoticed",
   "pages",
   "harmless",
   "skipped",
+  "uncounted",
 ] as const;
 
 /** The planned faults of a component, or of all. A map stored by version 1.0.0 lists none. */

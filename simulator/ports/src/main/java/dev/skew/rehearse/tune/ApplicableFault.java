@@ -20,6 +20,9 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
   /** No run waits longer than this for the next start of a job. */
   private static final Duration LONGEST_PERIOD = Duration.ofHours(1);
 
+  /** A map shows each fault at its full size for at least this long. */
+  private static final Duration AT_FULL_SIZE = Duration.ofMinutes(5);
+
   /** The faults that every coverage map has. A command that is in two catalogs is listed once. */
   public static List<ApplicableFault> standardAmong(List<ApplicableFault> faults) {
     Map<String, ApplicableFault> byCommand = new LinkedHashMap<>();
@@ -112,6 +115,12 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
   /** How long it must last, whatever the alerts that it is aimed at; usually 0. */
   public long minMillis() {
     return Long.parseLong(target.values().getOrDefault(IncidentTarget.MIN_MILLIS, "0"));
+  }
+
+  /** How long it lasts on a map whatever the rules. Harm to users is measured over this time. */
+  public long observedMillis() {
+    long buildUpMillis = fault.use().map(FaultUse::buildUpMillis).orElse(0L);
+    return Math.max(PlanTiming.MIN_FAULT_MILLIS, buildUpMillis + AT_FULL_SIZE.toMillis());
   }
 
   public ApplicableFault lastingAtLeast(long millis) {

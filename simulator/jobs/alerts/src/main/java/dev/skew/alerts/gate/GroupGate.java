@@ -51,7 +51,7 @@ record GroupGate(
       return List.of(overall(requirement, score));
     }
     return score.detections().entrySet().stream()
-        .filter(each -> each.getValue().detectedCount() > 0 || !hasLargerSize(each.getKey()))
+        .filter(each -> applies(each.getKey(), each.getValue()))
         .map(each -> forFault(requirement, each.getKey(), each.getValue()))
         .toList();
   }
@@ -68,12 +68,18 @@ record GroupGate(
         : requirement.result("", rate.value(), ScoreText.rate(rate) + " per week");
   }
 
-  /** Small sizes only show where a threshold lies, which is the team's choice. */
-  private boolean hasLargerSize(NamedFault fault) {
+  private boolean applies(NamedFault fault, Detection detection) {
+    return onMap
+        .map(each -> each.judges(fault.label()))
+        .orElseGet(() -> detection.detectedCount() > 0 || !isHarmlessSmallerSize(fault));
+  }
+
+  /** A small size that spares users only shows where a threshold lies, which the team chooses. */
+  private boolean isHarmlessSmallerSize(NamedFault fault) {
     List<PlannedFault> aimed =
         group.rules().stream().flatMap(each -> each.facts().aimed().stream()).distinct().toList();
     return aimed.stream()
-        .filter(each -> each.name().equals(fault.label()))
+        .filter(each -> each.name().equals(fault.label()) && !each.hurtsUsers())
         .anyMatch(
             own ->
                 aimed.stream()

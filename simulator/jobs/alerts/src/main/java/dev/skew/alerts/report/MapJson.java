@@ -42,7 +42,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
         .putObjects("failures", map.failures(), this::failure)
         .putObjects(
             "skipped",
-            map.results().stream().filter(each -> each.ownFailure().isEmpty()).toList(),
+            map.results().stream().filter(each -> !each.hasOwnRuns()).toList(),
             MapJson::skipped)
         .putObjects("faults", map.results(), MapJson::result)
         .putObjects("questions", OpenSetting.of(map), MapJson::question)

@@ -218,13 +218,21 @@ class TuningGateTest {
   @ParameterizedTest
   @CsvSource({"crashes, 2, 0", "crashes, 1, 1", "others, 2, 1"})
   void aMissedFaultDoesNotCountIfItsFamilyHasALargerSize(String family, int size, int counted) {
-    aimed = List.of(fault("crash", "crashes", 1), fault("second", family, size));
+    aimed = List.of(fault("crash", "crashes", 1, false), fault("second", family, size, false));
 
     assertThat(results("recall>=1", group("", rule("A", MISSES)))).hasSize(counted);
     assertThat(results("recall>=1", group("", rule("A", DETECTS)))).hasSize(1);
   }
 
-  private static PlannedFault fault(String name, String family, int size) {
+  @Test
+  void aMissedSmallerSizeCountsIfItHurtsUsers() {
+    aimed = List.of(fault("crash", "crashes", 1, true), fault("second", "crashes", 2, true));
+
+    assertThat(results("recall>=1", group("", rule("A", MISSES))))
+        .containsExactly("recall>=1 for crash: not-met []");
+  }
+
+  private static PlannedFault fault(String name, String family, int size, boolean hurtsUsers) {
     return new PlannedFault(
         name,
         name,
@@ -233,7 +241,7 @@ class TuningGateTest {
         Optional.empty(),
         family,
         size,
-        false,
+        hurtsUsers,
         Optional.empty(),
         Optional.empty());
   }

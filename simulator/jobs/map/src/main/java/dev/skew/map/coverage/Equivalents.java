@@ -71,10 +71,15 @@ public final class Equivalents {
    */
   private record IncomingCall(CallGraph.Call settings, Magnitude dependence) {}
 
-  /** A share, rounded to a power of two so that similar shares are equal. */
+  /**
+   * A share, in steps of about 5% of its size. With larger steps, components on both sides of a
+   * threshold would become equivalent once a rule that tells them apart is deleted.
+   */
   private record Magnitude(long exponent) {
+    private static final double STEP = 1.05;
+
     static Magnitude of(double share) {
-      return new Magnitude(Math.round(Math.log(Math.min(1, share)) / Math.log(2)));
+      return new Magnitude(Math.round(Math.log(Math.min(1, share)) / Math.log(STEP)));
     }
   }
 

@@ -79,10 +79,11 @@ public record Failure(
    * What a fault does to users.
    *
    * @param harm the median of the runs with the worst level of harm
+   * @param stopsWork whether a job or the delivery of a queue stopped in a run
    * @param millis how long the fault lasted
    * @param simulatedMillis how much of that was simulated; the rest continues a steady state
    */
-  public record Impact(Harm harm, long millis, long simulatedMillis) {}
+  public record Impact(Harm harm, boolean stopsWork, long millis, long simulatedMillis) {}
 
   /**
    * What the rules do in the runs of a fault.
@@ -185,12 +186,17 @@ public record Failure(
 
   /** The damage that requests do not show, such as messages that wait; empty for none. */
   public Optional<String> risk() {
-    return hurts() ? Optional.empty() : fault.risk();
+    if (hurts()) {
+      return Optional.empty();
+    }
+    return impact.stopsWork && !fault.stopsWork()
+        ? Optional.of("jobs or messages are not done")
+        : fault.risk();
   }
 
   /** Whether requests go on, but a job or the consumer of a queue does not do its work. */
   public boolean stopsWork() {
-    return !hurts() && fault.stopsWork();
+    return !hurts() && (impact.stopsWork || fault.stopsWork());
   }
 
   /** Whether it stops work, and notifies nobody. */

@@ -133,14 +133,15 @@ public record FailureReader(
 
   /** What some valid runs of a fault show, without a remedy. */
   public Failure observed(ApplicableFault fault, List<FaultRun> runs) {
-    return Failure.observed(fault, impactOf(runs), alertingOf(fault, causedIn(runs)));
+    return Failure.observed(fault, impactOf(fault, runs), alertingOf(fault, causedIn(runs)));
   }
 
-  private static Failure.Impact impactOf(List<FaultRun> runs) {
-    Harm harm = Harm.ofRuns(runs.stream().map(FaultRun::harm).toList());
+  private static Failure.Impact impactOf(ApplicableFault fault, List<FaultRun> runs) {
+    Harm harm = Harm.ofRuns(runs.stream().map(run -> run.countedHarm(fault)).toList());
     long millis = runs.stream().mapToLong(FaultRun::millis).max().orElseThrow();
     long simulatedMillis = runs.stream().mapToLong(FaultRun::simulatedMillis).max().orElseThrow();
-    return new Failure.Impact(harm, millis, simulatedMillis);
+    return new Failure.Impact(
+        harm, runs.stream().anyMatch(FaultRun::stopsWork), millis, simulatedMillis);
   }
 
   private Failure.Alerting alertingOf(ApplicableFault fault, List<CausedAlerts> runs) {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Gives each planned fault its one result, after the last run. */
 public final class FaultAccounting {
@@ -44,9 +45,17 @@ public final class FaultAccounting {
     }
   }
 
-  /** The results, in the order of the plan. */
-  public List<FaultResult> results() {
-    return planned.stream().map(this::resultOf).toList();
+  /**
+   * The results, in the order of the plan.
+   *
+   * @param whyUncounted gives the reason for a fault that must not count
+   */
+  public List<FaultResult> results(
+      Function<ApplicableFault, Optional<FaultResult.Reason>> whyUncounted) {
+    return planned.stream()
+        .map(this::resultOf)
+        .map(each -> whyUncounted.apply(each.fault()).map(each::uncounted).orElse(each))
+        .toList();
   }
 
   private FaultResult resultOf(ApplicableFault fault) {

@@ -29,12 +29,16 @@ public record FaultResult(
     PAGES,
     /** It does no lasting harm to requests, but stops or fails jobs or messages. */
     STOPS_WORK,
-    /** It does no lasting harm to the requests of users, and stops no other work. */
+    /** It spares requests and work, but does other damage that notifies nobody. */
+    UNNOTICED,
+    /** It does no lasting harm to requests, stops no work, and does no damage unnoticed. */
     HARMLESS,
     /** It could be a gap, so no gate can vouch for it. */
     NOT_TESTED,
     /** It needs no result. */
-    SKIPPED
+    SKIPPED,
+    /** A rule called for it. If it counted, deleting that rule could improve the map. */
+    UNCOUNTED
   }
 
   /** What an outcome rests on. */
@@ -64,7 +68,15 @@ public record FaultResult(
     /** It ran, but there were no requests that it could harm. */
     NO_REQUESTS,
     /** The tuning stopped before it had a result. */
-    NOT_RUN;
+    NOT_RUN,
+    /** It was planned only to test a rule. */
+    RULE_TEST,
+    /** It was planned to test a rule of the baseline, so it can still be a new gap. */
+    BASELINE_TEST;
+
+    private boolean isTestOfRule() {
+      return this == RULE_TEST || this == BASELINE_TEST;
+    }
 
     private boolean hasFailure() {
       return this == MEASURED || this == EQUIVALENT || this == NO_REQUESTS;
@@ -72,7 +84,7 @@ public record FaultResult(
   }
 
   public FaultResult {
-    if (failure.isPresent() != reason.hasFailure()) {
+    if (!reason.isTestOfRule() && failure.isPresent() != reason.hasFailure()) {
       throw new IllegalArgumentException(
           "%s is %s, but its failure is %s".formatted(fault.name(), reason.label(), failure));
     }
@@ -92,6 +104,13 @@ public record FaultResult(
     return new FaultResult(fault, reason, failure, standIn, failure.isPresent());
   }
 
+  /** This result for a fault that only a rule calls for, unless the fault has yet to run. */
+  public FaultResult uncounted(Reason why) {
+    return reason == Reason.NOT_RUN || outcome() == Outcome.SKIPPED
+        ? this
+        : new FaultResult(fault, why, failure, standIn, isProvisional);
+  }
+
   /** This result for the same fault of an equivalent component. */
   public FaultResult standingFor(ApplicableFault other) {
     return new FaultResult(
@@ -102,6 +121,11 @@ public record FaultResult(
         isProvisional);
   }
 
+  /** Whether its own runs gave a result, counted or not. */
+  public boolean hasOwnRuns() {
+    return failure.isPresent() && standIn.isEmpty();
+  }
+
   public String name() {
     return fault.name();
   }
@@ -110,6 +134,7 @@ public record FaultResult(
     return switch (reason) {
       case MEASURED, EQUIVALENT -> outcomeOf(failure.orElseThrow());
       case SMALLER, REFUSED, ADDED -> Outcome.SKIPPED;
+      case RULE_TEST, BASELINE_TEST -> Outcome.UNCOUNTED;
       case RARE_JOB,
           UNREACHED,
           ABORTED,
@@ -126,14 +151,22 @@ public record FaultResult(
     if (failure.isConditional()) {
       return Outcome.CONDITIONAL;
     }
+    if (failure.stopsWork()) {
+      return Outcome.STOPS_WORK;
+    }
     if (!failure.hurts()) {
-      return failure.stopsWork() ? Outcome.STOPS_WORK : Outcome.HARMLESS;
+      return failure.isUnnoticedRisk() ? Outcome.UNNOTICED : Outcome.HARMLESS;
     }
     return failure.isGap() ? Outcome.GAP : Outcome.PAGES;
   }
 
-  /** What its own runs showed; empty if it has no valid ones. */
+  /**
+   * What its own runs showed; empty if it has no valid ones. An uncounted fault can show a flaw of
+   * a page, but never asks for a rule.
+   */
   public Optional<Failure> ownFailure() {
-    return standIn.isPresent() ? Optional.empty() : failure;
+    return standIn.isPresent()
+        ? Optional.empty()
+        : failure.filter(each -> !reason.isTestOfRule() || !each.needsRule());
   }
 }

@@ -2,8 +2,10 @@ package dev.skew.map.coverage;
 
 import dev.skew.judge.evidence.Episode;
 import dev.skew.map.trial.RaisedAlert;
+import dev.skew.map.trial.Strains;
 import dev.skew.map.trial.TrialOutcome;
 import dev.skew.rehearse.meter.RequestCounts;
+import dev.skew.rehearse.tune.ApplicableFault;
 import dev.skew.rehearse.tune.PlanTiming;
 import java.util.List;
 import java.util.Map;
@@ -85,6 +87,17 @@ public record FaultRun(TrialOutcome outcome) {
 
   public Harm harm() {
     return Harm.of(outcome.requests(), startMillis(), endMillis());
+  }
+
+  /** The harm that counts. It leaves out any time by which a slow rule has prolonged the fault. */
+  public Harm countedHarm(ApplicableFault fault) {
+    long untilMillis = Math.min(endMillis(), startMillis() + fault.observedMillis());
+    return Harm.of(outcome.requests(), startMillis(), untilMillis);
+  }
+
+  /** Whether a job of a service, or the delivery of a queue, came to a lasting stop. */
+  public boolean stopsWork() {
+    return outcome.strains().with(Strains.Sign.STOPPED_WORK).findAny().isPresent();
   }
 
   /**

@@ -43,15 +43,20 @@ public record MapChange(Kind kind, Optional<Failure> before, Failure after) {
       Optional<FaultResult> earlier = old.result(after.name());
       Optional<Failure> before = earlier.flatMap(FaultResult::failure);
       boolean wasUntested =
-          earlier.filter(each -> each.outcome() == FaultResult.Outcome.NOT_TESTED).isPresent();
+          earlier.filter(each -> each.outcome() != FaultResult.Outcome.SKIPPED).isPresent();
       if (before.isPresent()) {
         kindOf(before.get(), after).ifPresent(kind -> all.add(new MapChange(kind, before, after)));
       } else if (after.mayBeGap() && !wasUntested) {
         all.add(new MapChange(Kind.NEW_GAP, before, after));
       }
     }
+    all.removeIf(each -> each.kind.opensGap() && isOnlyTestOfRule(each.after, now));
     all.sort(Comparator.comparing(MapChange::kind));
     return all;
+  }
+
+  private static boolean isOnlyTestOfRule(Failure failure, CoverageMap map) {
+    return map.result(failure.name()).orElseThrow().reason() == FaultResult.Reason.RULE_TEST;
   }
 
   private static Optional<Kind> kindOf(Failure before, Failure after) {

@@ -86,7 +86,8 @@ public record MapDrawing(
     return new CoverageMap(
         planner.system().name(),
         planner.components(),
-        new FaultAccounting(faults, planner.representatives(), reader, completion).results(),
+        new FaultAccounting(faults, planner.representatives(), reader, completion)
+            .results(plan::whyUncounted),
         planner.faults().all().size() - faults.size(),
         untested,
         reader.healthy(),

@@ -11,6 +11,7 @@ import dev.skew.map.coverage.FaultResult.Outcome;
 import dev.skew.map.coverage.MapChange;
 import dev.skew.map.report.ConditionText;
 import dev.skew.rehearse.meter.Units;
+import dev.skew.rehearse.tune.PlannedFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,30 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
   }
 
   /**
+   * Whether a requirement for single faults applies to one. It does to a counted fault that does
+   * harm, or that is the largest of its kind.
+   */
+  public boolean judges(String fault) {
+    return map.result(fault)
+        .filter(each -> each.outcome() != Outcome.UNCOUNTED)
+        .filter(each -> doesHarm(each) || !hasLargerSize(each.fault().fault()))
+        .isPresent();
+  }
+
+  private static boolean doesHarm(FaultResult result) {
+    return result.failure().stream()
+        .flatMap(Failure::cases)
+        .anyMatch(each -> each.hurts() || each.stopsWork());
+  }
+
+  private boolean hasLargerSize(PlannedFault fault) {
+    return map.results().stream()
+        .filter(each -> each.outcome() != Outcome.UNCOUNTED)
+        .map(each -> each.fault().fault())
+        .anyMatch(other -> other.family().equals(fault.family()) && other.size() > fault.size());
+  }
+
+  /**
    * The result of a requirement for one fault, unless an assumed setting decides whether that fault
    * is detected.
    */
@@ -79,13 +104,13 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
 
   /** They count like gaps. For work in the background, a warning is enough. */
   private List<Failure> unnoticedWork(CoverageMap of) {
-    return of.stoppedWork().stream()
-        .filter(
-            each ->
-                gate.allowsAssumed()
-                    ? each.stopsWorkUnnoticed()
-                    : each.cases().anyMatch(Failure::stopsWorkUnnoticed))
-        .toList();
+    return of.stoppedWork().stream().filter(this::isUnnoticedWork).toList();
+  }
+
+  private boolean isUnnoticedWork(Failure failure) {
+    return gate.allowsAssumed()
+        ? failure.stopsWorkUnnoticed()
+        : failure.cases().anyMatch(Failure::stopsWorkUnnoticed);
   }
 
   private List<Failure> newGaps() {
@@ -94,7 +119,12 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
             .filter(change -> change.kind().opensGap())
             .map(MapChange::after)
             .filter(each -> !(each.isConditional() || each.stopsWork()) || !isCovered(each));
-    Stream<Failure> unnoticed = unnoticedWork(map).stream().filter(this::wasFine);
+    Stream<Failure> ofBaseline =
+        map.results().stream()
+            .filter(each -> each.reason() == FaultResult.Reason.BASELINE_TEST)
+            .flatMap(each -> each.failure().filter(this::isUnnoticedWork).stream());
+    Stream<Failure> unnoticed =
+        Stream.concat(unnoticedWork(map).stream(), ofBaseline).filter(this::wasFine);
     return Stream.concat(unpaged, unnoticed).distinct().toList();
   }
 
@@ -170,7 +200,7 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
 
   private boolean isCovered(Failure failure) {
     if (failure.stopsWork() && !failure.isConditional()) {
-      return !unnoticedWork(map).contains(failure);
+      return !isUnnoticedWork(failure);
     }
     return gate.allowsAssumed()
         ? !failure.isUnpaged()

@@ -17,9 +17,11 @@ public final class SystemFaults {
 
   private final String systemName;
   private final Map<String, ApplicableFault> byName = new LinkedHashMap<>();
+  private final List<ApplicableFault> standard;
 
   SystemFaults(String systemName, List<ApplicableFault> faults) {
     this.systemName = systemName;
+    this.standard = ApplicableFault.standardAmong(faults);
     faults.forEach(each -> byName.put(each.name(), each));
     check(byName.size() == faults.size(), "two faults of %s have the same name", systemName);
   }
@@ -35,7 +37,11 @@ public final class SystemFaults {
 
   /** The faults that every coverage map has, whatever the rules. */
   List<ApplicableFault> standard() {
-    return ApplicableFault.standardAmong(all());
+    return standard;
+  }
+
+  boolean isStandard(ApplicableFault fault) {
+    return standard().stream().anyMatch(each -> each.name().equals(fault.name()));
   }
 
   public ApplicableFault named(String name) {

@@ -5,6 +5,7 @@ import dev.skew.map.coverage.Equivalents;
 import dev.skew.map.coverage.MonitoringLoss;
 import dev.skew.map.trial.AimedEvent;
 import dev.skew.map.trial.Experiment;
+import dev.skew.map.trial.RuleRuns;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.binding.Binding;
 import dev.skew.rehearse.adopt.AdoptedAlert;
@@ -173,6 +174,17 @@ public record SystemPlanner(
         .flatMap(names -> names)
         .distinct()
         .toList();
+  }
+
+  /** Whether the earlier version of the rules calls for a fault. */
+  boolean testsBaseline(ApplicableFault fault) {
+    return Stream.ofNullable(rules.versions().get(RuleRuns.OLD))
+        .flatMap(earlier -> earlier.alerts().stream())
+        .anyMatch(
+            rule ->
+                rule.isHeartbeat()
+                    ? fault.stopsMonitoring()
+                    : aimedAt(rule).contains(fault.name()));
   }
 
   private Stream<String> testsOfHeartbeats() {

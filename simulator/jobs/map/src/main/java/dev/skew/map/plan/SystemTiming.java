@@ -64,8 +64,7 @@ public record SystemTiming(
 
   /** How long a fault lasts in its first run. */
   long firstFaultMillis(ApplicableFault fault) {
-    long untilVisible = FaultSelection.buildUpMillis(fault.fault()) + SHORT_WINDOW_MILLIS;
-    long millis = Math.max(PlanTiming.MIN_FAULT_MILLIS, Math.max(untilVisible, fault.minMillis()));
+    long millis = Math.max(fault.observedMillis(), fault.minMillis());
     for (SystemAims alert : alerts) {
       long withFullWindow = millisToNotify(alert, hitsOf(fault, alert.aimed()));
       millis = Math.max(millis, withFullWindow - deferredWindowMillis(alert));

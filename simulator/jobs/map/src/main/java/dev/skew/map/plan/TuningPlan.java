@@ -2,6 +2,7 @@ package dev.skew.map.plan;
 
 import dev.skew.judge.rule.RuleShape;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.trial.AimedEvent;
 import dev.skew.map.trial.CachedSeriesLists;
 import dev.skew.map.trial.Experiment;
@@ -186,6 +187,19 @@ public final class TuningPlan {
       own.faults().standard().forEach(each -> names.add(each.name()));
     }
     return own.faults().all().stream().filter(each -> names.contains(each.name())).toList();
+  }
+
+  /**
+   * Why a fault of the map does not count; empty if it does. Only the system and the user choose
+   * the faults that count, so deleting a rule cannot remove a gap.
+   */
+  public Optional<FaultResult.Reason> whyUncounted(ApplicableFault fault) {
+    SystemPlanner own = systemPlanner().orElseThrow();
+    if (named.contains(fault.name()) || own.faults().isStandard(fault)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        own.testsBaseline(fault) ? FaultResult.Reason.BASELINE_TEST : FaultResult.Reason.RULE_TEST);
   }
 
   /**

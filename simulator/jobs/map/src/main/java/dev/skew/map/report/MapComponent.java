@@ -66,7 +66,9 @@ public record MapComponent(
      * Returns empty for a skipped fault. Other damage shows even if harm to users was not tested.
      */
     static Optional<Finding> of(FaultResult result, CoverageMap map) {
-      Optional<Finding> found = result.failure().map(each -> of(each, map));
+      boolean counts = result.outcome() != FaultResult.Outcome.UNCOUNTED;
+      Optional<Finding> found =
+          (counts ? result.failure() : result.ownFailure()).map(each -> of(each, map));
       return result.outcome() == FaultResult.Outcome.NOT_TESTED
           ? Optional.of(found.filter(UNNOTICED_RISK::equals).orElse(NOT_RUN))
           : found;

@@ -47,9 +47,10 @@ public record MapReview(CoverageMap map) {
       return switch (result.outcome()) {
         case GAP -> result.failure().orElseThrow().pagedRuns() > 0 ? SOMETIMES : UNPAGED;
         case CONDITIONAL -> CONDITIONAL;
-        case NOT_TESTED, SKIPPED -> NOT_TESTED;
+        case NOT_TESTED, SKIPPED, UNCOUNTED -> NOT_TESTED;
         case PAGES -> PAGED;
-        case STOPS_WORK, HARMLESS -> withoutHarmToRequests(result.failure().orElseThrow());
+        case STOPS_WORK, UNNOTICED, HARMLESS ->
+            withoutHarmToRequests(result.failure().orElseThrow());
       };
     }
 

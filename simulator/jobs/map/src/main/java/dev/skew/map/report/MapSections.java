@@ -269,7 +269,7 @@ public record MapSections(
   public Section skipped() {
     List<Row> rows =
         map.results().stream()
-            .filter(each -> each.ownFailure().isEmpty())
+            .filter(each -> !each.hasOwnRuns())
             .sorted(Comparator.comparing(each -> each.outcome() != Outcome.NOT_TESTED))
             .map(each -> Row.of(each.name(), MapText.outcome(each), MapText.reason(each)))
             .toList();

@@ -28,7 +28,6 @@ public final class MapText {
 
   private static final int MAX_LISTED = 4;
   private static final String NO_CATCHER = "-";
-  private static final String UNNOTICED = "unnoticed";
 
   static final String HEARTBEAT =
       "Only a heartbeat can page without the monitoring. Route an alert on vector(1) to an outside service that pages when it stops arriving.";
@@ -59,6 +58,7 @@ public final class MapText {
     }
     unnoticedWork(map).ifPresent(lines::add);
     lines.add(tally(map));
+    uncountedDamage(map).ifPresent(lines::add);
     List<String> guessed =
         map.results(Outcome.GAP).stream()
             .map(each -> each.fault().component())
@@ -86,6 +86,19 @@ public final class MapText {
               .formatted(percent(map.healthy().badShare())));
     }
     return lines;
+  }
+
+  private static Optional<String> uncountedDamage(CoverageMap map) {
+    List<String> names =
+        map.results(Outcome.UNCOUNTED).stream()
+            .filter(each -> each.failure().filter(Failure::needsRule).isPresent())
+            .map(FaultResult::name)
+            .toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Uncounted faults do damage without a page: %s. Name them in --faults to count them."
+                .formatted(listing(names)));
   }
 
   private static Optional<String> unnoticedWork(CoverageMap map) {
@@ -171,18 +184,14 @@ public final class MapText {
   static String tally(CoverageMap map) {
     List<String> counts = new ArrayList<>();
     for (Outcome outcome : Outcome.values()) {
-      int unnoticed = (int) map.results(outcome).stream().filter(MapText::isUnnoticed).count();
-      if (unnoticed > 0) {
-        counts.add("%,d %s".formatted(unnoticed, UNNOTICED));
-      }
-      int count = map.results(outcome).size() - unnoticed;
+      int count = map.results(outcome).size();
       if (count > 0) {
         counts.add(
             switch (outcome) {
               case GAP -> Sentences.count(count, "gap");
               case PAGES -> "%,d paged".formatted(count);
               case STOPS_WORK -> "%,d %s work".formatted(count, count == 1 ? "stops" : "stop");
-              case CONDITIONAL, HARMLESS, NOT_TESTED, SKIPPED ->
+              case CONDITIONAL, UNNOTICED, HARMLESS, NOT_TESTED, SKIPPED, UNCOUNTED ->
                   "%,d %s".formatted(count, outcome(outcome));
             });
       }
@@ -200,17 +209,12 @@ public final class MapText {
             .formatted(Sentences.count(map.unplanned(), "other fault"));
   }
 
-  /** Damage that notifies nobody is not called harmless, although it spares the requests. */
   public static String outcome(FaultResult result) {
-    return isUnnoticed(result) ? UNNOTICED : outcome(result.outcome());
+    return outcome(result.outcome());
   }
 
   private static String outcome(Outcome outcome) {
     return outcome.label().replace('-', ' ');
-  }
-
-  private static boolean isUnnoticed(FaultResult result) {
-    return result.outcome() == Outcome.HARMLESS && result.failure().orElseThrow().isUnnoticedRisk();
   }
 
   /** Why a fault has its outcome. */
@@ -218,8 +222,11 @@ public final class MapText {
     return switch (result.reason()) {
       case MEASURED -> {
         Failure failure = result.failure().orElseThrow();
-        yield (isUnnoticed(result) ? failure.risk().orElseThrow() + "; " : "") + response(failure);
+        boolean isUnnoticed = result.outcome() == Outcome.UNNOTICED;
+        yield (isUnnoticed ? failure.risk().orElseThrow() + "; " : "") + response(failure);
       }
+      case RULE_TEST, BASELINE_TEST ->
+          "it only tests a rule" + result.failure().map(each -> "; " + response(each)).orElse("");
       case EQUIVALENT ->
           "like " + result.standIn().orElseThrow().name() + ", which ran in its place";
       case SMALLER ->

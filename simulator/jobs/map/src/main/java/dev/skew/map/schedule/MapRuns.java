@@ -45,7 +45,7 @@ import java.util.stream.Stream;
  */
 public final class MapRuns {
 
-  private final List<ApplicableFault> planned;
+  private final TuningPlan plan;
   private final SystemPlanner planner;
   private final RunOrder order;
 
@@ -96,7 +96,7 @@ public final class MapRuns {
    * @param trials all fault runs and idle runs that may be needed
    */
   public MapRuns(TuningPlan plan, Seeds seeds, List<TuningTrial> trials, TrialRunner runner) {
-    this.planned = plan.mapFaults();
+    this.plan = plan;
     this.runner = new CountedRunner(runner);
     this.planner = plan.systemPlanner().orElseThrow();
     this.order = new RunOrder(planner, plan.faults().toList());
@@ -306,7 +306,8 @@ public final class MapRuns {
     String name = own.get(0).name();
     settled.put(name, own);
     FaultResult result = readerOf(outcomes).read(planner.faults().named(name), own, List.of());
-    if (result.outcome() == FaultResult.Outcome.GAP && !reruns.containsKey(name)) {
+    boolean counts = plan.whyUncounted(result.fault()).isEmpty();
+    if (counts && result.outcome() == FaultResult.Outcome.GAP && !reruns.containsKey(name)) {
       gaps.put(name, result.failure().orElseThrow());
     }
     FaultRun example = own.stream().filter(this::showsGap).findFirst().orElse(own.get(0));
@@ -328,15 +329,15 @@ public final class MapRuns {
     FailureReader reader = readerOf(usableAmong(outcomes));
     return new MapPreview(
         finished,
-        new FaultAccounting(planned, planner.representatives(), reader, unfinished())
-            .results().stream()
+        new FaultAccounting(plan.mapFaults(), planner.representatives(), reader, unfinished())
+            .results(plan::whyUncounted).stream()
                 .filter(each -> finished != MapStage.LOSSES || order.isTotalLoss(each.name()))
                 .toList());
   }
 
   private boolean showsGap(FaultRun run) {
     return run.isValid()
-        && run.harm().level() == Harm.Level.LASTING
+        && run.countedHarm(planner.faults().named(run.name())).level() == Harm.Level.LASTING
         && !run.pages(RuleRuns.TUNED, run.idleAmong(idle));
   }
 

@@ -96,12 +96,14 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
   }
 
   /**
-   * Any size that hurts users can be a gap, whether a larger one pages or not. A fault that only
-   * poses a risk is followed down to the first size that does not page.
+   * Any size that hurts users or stops work can be a gap, whether a larger one pages or not. A
+   * fault that only poses a risk is followed down to the first size that does not page.
    */
   private boolean callsForSmallerSize(FaultRun run, TrialOutcome idle) {
     return !run.isValid()
         || hurtsUsers(run)
+        || run.stopsWork()
+        || faultOf(run).stopsWork()
         || (posesRisk(run) && versions().anyMatch(version -> run.pages(version, idle)));
   }
 
@@ -186,7 +188,7 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
       return 0;
     }
     long untilPage = planner.timing().millisForPagingAlerts(faultOf(run));
-    if (run.harm().level() == Harm.Level.LASTING) {
+    if (harmOf(run) == Harm.Level.LASTING) {
       return untilPage;
     }
     // Without lasting harm a warning is enough, but an alert near its threshold may still page.
@@ -194,12 +196,16 @@ record RunOrder(SystemPlanner planner, List<PlannedFault> planned) {
     return versions().anyMatch(run::isPending) ? Math.max(untilWarning, untilPage) : untilWarning;
   }
 
-  private static boolean hurtsUsers(FaultRun run) {
-    return run.harm().level() != Harm.Level.NONE;
+  private boolean hurtsUsers(FaultRun run) {
+    return harmOf(run) != Harm.Level.NONE;
+  }
+
+  private Harm.Level harmOf(FaultRun run) {
+    return run.countedHarm(faultOf(run)).level();
   }
 
   private boolean posesRisk(FaultRun run) {
-    return faultOf(run).risk().isPresent();
+    return run.stopsWork() || faultOf(run).risk().isPresent();
   }
 
   private ApplicableFault faultOf(FaultRun run) {

@@ -14,6 +14,7 @@ import dev.skew.world.workload.Invocation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class SteadyEnd implements RunListener {
 
   private final Shortcut.EarlyEnd terms;
   private final SteadyRequests requests;
+  private final LongPredicate awaitsJob;
   private final Supplier<SteadyTelemetry> newTelemetry;
   private final boolean faultRepeats;
 
@@ -42,14 +44,17 @@ final class SteadyEnd implements RunListener {
   /**
    * @param part the simulated part of the trial
    * @param shortcut the shortcut, with an early end
+   * @param awaitsJob whether a job has yet to show if it succeeds after a given time
    */
   SteadyEnd(
       TuningTrial part,
       Shortcut shortcut,
       SteadyRequests requests,
+      LongPredicate awaitsJob,
       Supplier<SteadyTelemetry> newTelemetry) {
     this.terms = shortcut.end().orElseThrow();
     this.requests = requests;
+    this.awaitsJob = awaitsJob;
     this.newTelemetry = newTelemetry;
     this.fromMillis = terms.fromMillis() - shortcut.skippedMillis();
 
@@ -114,6 +119,7 @@ final class SteadyEnd implements RunListener {
     long finalFrom = finalUntil - tail.lengthMillis();
     return finalFrom >= eventMillis
         && requests.isSteady(finalFrom, finalUntil)
+        && (requests.showHarm(finalFrom, finalUntil) || !awaitsJob.test(fromMillis))
         && !restartsAtOwnPace(tail)
         && !Objects.requireNonNull(backlogs).anyGrows(tail.endMillis() - tail.lengthMillis())
         && Objects.requireNonNull(telemetry).isSteady(tail);

@@ -68,9 +68,18 @@ final class SteadyRequests {
     if (healthy.total() == 0) {
       return true; // there are no users to hurt
     }
-    double failed = errorsAboveThreshold(during, Count::failedShare);
-    double bad = errorsAboveThreshold(during, Count::badShare);
-    return Math.abs(Math.max(failed, bad)) >= CLEAR_ERRORS;
+    return Math.abs(errorsAboveThreshold(during)) >= CLEAR_ERRORS;
+  }
+
+  /** Whether users are clearly hurt in a final period. */
+  boolean showHarm(long fromMillis, long untilMillis) {
+    return errorsAboveThreshold(completed.between(fromMillis, untilMillis)) >= CLEAR_ERRORS;
+  }
+
+  private double errorsAboveThreshold(Count during) {
+    return Math.max(
+        errorsAboveThreshold(during, Count::failedShare),
+        errorsAboveThreshold(during, Count::badShare));
   }
 
   private double errorsAboveThreshold(Count during, ToDoubleFunction<Count> share) {

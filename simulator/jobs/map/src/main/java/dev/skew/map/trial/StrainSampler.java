@@ -101,6 +101,10 @@ final class StrainSampler implements Onlooker {
         });
   }
 
+  long faultNanos() {
+    return faultNanos;
+  }
+
   @Override
   public long nextNanos() {
     return nextNanos;

@@ -31,7 +31,9 @@ public record Strains(Set<Strain> all) {
     /** A queue delivered a message again, or gave up on it. */
     UNDELIVERED,
     /** Users gave up waiting. */
-    ABANDONED
+    ABANDONED,
+    /** A job of a service no longer succeeded, or a queue no longer got its messages done. */
+    STOPPED_WORK
   }
 
   /**

@@ -36,6 +36,7 @@ final class TrialListener implements RunListener {
   private final RequestCounts requests = new RequestCounts(SimulatedRun.PERIOD_MILLIS);
   private @Nullable HealthSampler signs;
   private @Nullable StrainSampler strains;
+  private @Nullable WorkProgress work;
   private Sampling sampling = Sampling.NONE;
   private long recoveryFromNanos;
 
@@ -55,7 +56,12 @@ final class TrialListener implements RunListener {
   }
 
   Strains strains() {
-    return strains == null ? Strains.NONE : strains.result();
+    return strains == null || work == null ? Strains.NONE : strains.result().plus(work.result());
+  }
+
+  /** See {@link WorkProgress#awaitsJob}. */
+  boolean awaitsJob(long sinceMillis) {
+    return work != null && work.awaitsJob(sinceMillis);
   }
 
   List<UnresolvedLimit> unresolvedLimits() {
@@ -91,7 +97,9 @@ final class TrialListener implements RunListener {
     if (trial.fault().isPresent()) {
       truth.onlookers(cluster).forEach(each -> all.add(new Delayed(each, recoveryFromNanos)));
       strains = new StrainSampler(cluster);
+      work = new WorkProgress(cluster, strains.faultNanos());
       all.add(strains);
+      all.add(work);
     } else if (trial.event().isPresent()) {
       signs = HealthSampler.of(cluster); // counts responses without being polled
     }

@@ -95,6 +95,7 @@ final class TrialSimulation {
             shortcut,
             new SteadyRequests(
                 listener.requests(), healthy.stream().reduce(new Count(0, 0, 0), Count::plus)),
+            listener::awaitsJob,
             () ->
                 new SteadyTelemetry(
                     monitoring, calibration, recorder.isRead(), scrapeMillisByJob, jobCycleMillis));

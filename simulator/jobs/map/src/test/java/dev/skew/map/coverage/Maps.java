@@ -41,7 +41,7 @@ public final class Maps {
     List<Failure.Alert> alerts = pagedSeconds == NEVER ? List.of() : List.of(page);
     return Failure.observed(
             fault("a"),
-            new Failure.Impact(harm, 600_000, 600_000),
+            new Failure.Impact(harm, false, 600_000, 600_000),
             new Failure.Alerting(1, alerts.size(), alerts, 0))
         .with(Stream.of(alike).map(Maps::fault).toList(), List.of());
   }
@@ -91,7 +91,7 @@ public final class Maps {
     Failure paged = failure(OUTAGE, 60);
     return Failure.observed(
         paged.fault(),
-        new Failure.Impact(OUTAGE, 600_000, 600_000),
+        new Failure.Impact(OUTAGE, false, 600_000, 600_000),
         new Failure.Alerting(2, 1, paged.alerts(), 0));
   }
 

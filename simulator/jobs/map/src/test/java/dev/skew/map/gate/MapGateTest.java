@@ -133,7 +133,7 @@ class MapGateTest {
         map(
             Failure.observed(
                 fault("a"),
-                new Failure.Impact(OUTAGE, 600_000, 600_000),
+                new Failure.Impact(OUTAGE, false, 600_000, 600_000),
                 new Failure.Alerting(1, 1, List.of(page), 0)));
 
     RequirementResult strict = result("coverage>=100%", map, map, true, false);

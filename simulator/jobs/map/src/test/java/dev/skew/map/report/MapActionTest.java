@@ -97,7 +97,7 @@ class MapActionTest {
     Failure failure =
         Failure.observed(
             fault("app-errors-web"),
-            new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), 600_000, 120_000),
+            new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), false, 600_000, 120_000),
             new Failure.Alerting(1, 0, List.of(), 0));
     return new FailureText(map(FaultResult.measured(failure))).sentence(failure);
   }
@@ -171,7 +171,7 @@ class MapActionTest {
     return FaultResult.measured(
         new Failure(
             fault(name),
-            new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), 600_000, 600_000),
+            new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), false, 600_000, 600_000),
             new Failure.Alerting(2, 0, List.of(), 0),
             new Failure.Remedy(Optional.empty(), Optional.ofNullable(ownAlert)),
             List.of(),

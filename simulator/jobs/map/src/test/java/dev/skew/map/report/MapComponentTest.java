@@ -109,7 +109,7 @@ class MapComponentTest {
             new Failure.Firings(1, false));
     return Failure.observed(
             fault(name),
-            new Failure.Impact(new Harm(level, 0.2, false), 600_000, 600_000),
+            new Failure.Impact(new Harm(level, 0.2, false), false, 600_000, 600_000),
             new Failure.Alerting(2, pagedRuns, List.of(page), 1))
         .with(Stream.of(alike).map(this::fault).toList(), List.of());
   }

@@ -17,7 +17,7 @@ class MapTextTest {
     FaultResult result = FaultResult.measured(loss);
     FaultResult harmless = FaultResult.measured(Maps.failure(Maps.NONE, Maps.NEVER));
 
-    assertThat(result.outcome()).isEqualTo(FaultResult.Outcome.HARMLESS);
+    assertThat(result.outcome()).isEqualTo(FaultResult.Outcome.UNNOTICED);
     assertThat(MapText.outcome(result)).isEqualTo("unnoticed");
     assertThat(MapText.reason(result)).isEqualTo("no alert is sent; nothing in 10m");
     assertThat(MapText.tally(Maps.map(loss, harmless)))
@@ -38,7 +38,7 @@ class MapTextTest {
             "Down", Failure.Response.SILENT, 60_000, true, OptionalLong.empty(), false, firings);
     return Failure.observed(
         Maps.fault("a"),
-        new Failure.Impact(Maps.OUTAGE, 600_000, 600_000),
+        new Failure.Impact(Maps.OUTAGE, false, 600_000, 600_000),
         new Failure.Alerting(2, 0, List.of(alert), 0));
   }
 
@@ -52,7 +52,7 @@ class MapTextTest {
   private static Failure simulated(double share, long millis) {
     return Failure.observed(
         Maps.fault("a"),
-        new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), 600_000, millis),
+        new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), false, 600_000, millis),
         new Failure.Alerting(1, 0, List.of(), 0));
   }
 }
