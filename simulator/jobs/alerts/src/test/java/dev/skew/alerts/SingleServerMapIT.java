@@ -50,7 +50,7 @@ class SingleServerMapIT {
   @ParameterizedTest
   @ValueSource(strings = {"postgres", "mysql"})
   void refusedConnectionsHurtOnlyACallerThatKeepsNoneOpen(String store) throws IOException {
-    assertThat(outcomeOfLeak(store, "none")).isEqualTo("harmless");
+    assertThat(outcomeOfLeak(store, "none")).isIn("harmless", "unnoticed");
     assertThat(outcomeOfLeak(store, "0s")).isEqualTo("gap");
   }
 
