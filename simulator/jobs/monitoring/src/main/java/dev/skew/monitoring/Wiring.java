@@ -1,6 +1,7 @@
 package dev.skew.monitoring;
 
 import dev.skew.monitoring.chart.Charts;
+import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Objection;
 import dev.skew.monitoring.evidence.Part;
 import dev.skew.monitoring.grafana.Grafana;
@@ -9,6 +10,7 @@ import dev.skew.monitoring.operator.Operator;
 import dev.skew.monitoring.operator.Unselected;
 import dev.skew.monitoring.prometheus.PrometheusFiles;
 import dev.skew.monitoring.prometheus.PrometheusServer;
+import dev.skew.monitoring.prometheus.RulePatterns;
 import dev.skew.monitoring.repository.ClusterObjects;
 import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.Deployment;
@@ -183,6 +185,20 @@ public record Wiring(
   }
 
   public Optional<UnreadFile> firstUnread(Subject subject) {
-    return unread.stream().filter(each -> each.subjects().contains(subject)).findFirst();
+    return unread.stream()
+        .filter(
+            each ->
+                each.subjects().contains(subject) || (subject == Subject.RULES && isRuleFile(each)))
+        .findFirst();
+  }
+
+  /** A file that shows nothing of its content has rules if a server loads it. */
+  private boolean isRuleFile(UnreadFile file) {
+    return file.cause() == UnreadFile.Cause.UNREADABLE
+        && servers.stream()
+            .anyMatch(
+                server ->
+                    server.rules() instanceof RulePatterns patterns
+                        && patterns.loads(file.id()).answer() == Answer.YES);
   }
 }

@@ -70,6 +70,10 @@ public record Placement(Wiring wiring, List<PrometheusServer> servers) {
   }
 
   private Conclusion withoutServer(RuleUnit unit) {
+    if (unit.resource().filter(each -> each.kind().equals("VMRule")).isPresent()) {
+      return Conclusion.unknown(
+          Doubt.NO_SERVER, unit.file().origin().says("is a VMRule, and no file has a VMAlert"));
+    }
     if (unit.form() == RuleUnit.Form.FOREIGN) {
       return Conclusion.unknown(Doubt.OTHER_RULER);
     }

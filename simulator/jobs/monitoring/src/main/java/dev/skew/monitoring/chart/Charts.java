@@ -79,6 +79,7 @@ public final class Charts {
       new LocalTemplates(out, repository).render();
     } else {
       PresumedMonitors.addRequested(out, out.release().values());
+      new PresumedRules(out).addRequested(out.release().values());
     }
   }
 }

@@ -13,6 +13,7 @@ import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.Mount;
 import dev.skew.monitoring.repository.Repository;
 import dev.skew.monitoring.repository.Subject;
+import dev.skew.monitoring.repository.UnreadFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -177,7 +178,12 @@ final class Installations {
 
   private Conclusion hasNothingElse(Container container) {
     boolean hasUnreadFile =
-        repository.unread().stream().anyMatch(each -> each.subjects().contains(Subject.GRAFANA));
+        repository.unread().stream()
+            .anyMatch(
+                each ->
+                    each.subjects().contains(Subject.GRAFANA)
+                        || (each.cause() == UnreadFile.Cause.UNREADABLE
+                            && !container.pathsOf(each.id()).isEmpty()));
     if (hasUnreadFile
         || !showsAllOf(container, "alerting")
         || !showsAllOf(container, "datasources")) {

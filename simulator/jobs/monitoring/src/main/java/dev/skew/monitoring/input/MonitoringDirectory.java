@@ -12,10 +12,6 @@ import dev.skew.monitoring.repository.Subject;
 import dev.skew.monitoring.repository.UnreadFile;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.runs.input.InputFiles;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -56,7 +52,9 @@ public final class MonitoringDirectory {
     Set<String> ruleDirectories =
         rules.keySet().stream().map(FileNames::directory).collect(Collectors.toSet());
     for (UnreadFile each : wiring.unread()) {
-      if (each.subjects().contains(Subject.RULES) && each.cause() != UnreadFile.Cause.INVALID) {
+      if (each.cause() == UnreadFile.Cause.UNREADABLE
+          || (each.cause() == UnreadFile.Cause.TEMPLATE
+              && each.subjects().contains(Subject.RULES))) {
         addUnread(each, ruleDirectories);
       }
     }
@@ -99,13 +97,10 @@ public final class MonitoringDirectory {
     if (!FileTree.YAML_OR_JSON.matcher(name).find() || LeftOut.isAuxiliary(relativePathOf(name))) {
       return false;
     }
-    try (InputStream in = Files.newInputStream(pathOf(name))) {
-      String head = new String(in.readNBytes(InputFiles.MAX_TEXT_BYTES), StandardCharsets.UTF_8);
-      // Without its NUL bytes and its byte order mark, UTF-16 shows its keys too.
-      return RuleDocument.resemblesRules(head.replaceAll("[\\x00\\uFFFD]", ""));
-    } catch (IOException e) {
-      return isAmongRules(name, ruleDirectories);
-    }
+    return Objects.requireNonNull(files.get(name))
+        .legibleStart()
+        .map(RuleDocument::resemblesRules)
+        .orElseGet(() -> isAmongRules(name, ruleDirectories));
   }
 
   /** If no rules were found, any place can be theirs. */

@@ -2,6 +2,7 @@ package dev.skew.monitoring.repository;
 
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
+import dev.skew.monitoring.evidence.Spellings;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 /** The Services, workloads and namespaces that the manifests of a repository state. */
 public final class ClusterObjects {
 
+  private final Repository repository;
   private final Overlays overlays;
   private final List<Manifest> services;
   private final List<Manifest> workloads;
@@ -26,6 +28,7 @@ public final class ClusterObjects {
       new HashMap<>(); // never iterated
 
   public ClusterObjects(Repository repository, Overlays overlays) {
+    this.repository = repository;
     this.overlays = overlays;
     this.services = withoutPatches(repository.ofKind("Service"), overlays);
     this.workloads =
@@ -105,12 +108,34 @@ public final class ClusterObjects {
     return own.isEmpty() || namespace.isEmpty() || own.equals(namespace);
   }
 
-  /** An unread template that is as near to a reference as the object that it seems to mean. */
+  /**
+   * An unread template that may define an object in place of the one that a reference seems to
+   * mean. It is at least as near to the reference, and has to do with the same name.
+   */
   public Optional<Fact> rivalOf(Manifest object, Origin reference) {
     int depth = FileNames.sharedDepth(reference.source(), object.file().origin().source());
     return templates.stream()
         .filter(each -> FileNames.sharedDepth(reference.source(), each.source()) >= depth)
+        .filter(each -> mayName(each.source(), Spellings.stem(object.name())))
         .findFirst()
         .map(each -> each.says("was not read, and may define what is meant"));
+  }
+
+  /** The names in a chart's template also come from the chart, its releases and their values. */
+  private boolean mayName(String template, String stem) {
+    String chart = FileNames.chartOf(template).orElse(template);
+    Stream<String> ofFiles =
+        Stream.of(template, chart).flatMap(file -> repository.linesOf(file).stream());
+    Stream<String> ofReleases =
+        repository.releases().stream()
+            .filter(release -> release.chart().equals(chart))
+            .flatMap(
+                release ->
+                    Stream.concat(
+                        release.name().stream(),
+                        release.values().descendants().map(ConfigFile::text)));
+    return Stream.of(Stream.of(FileNames.lastTwo(template)), ofFiles, ofReleases)
+        .flatMap(texts -> texts)
+        .anyMatch(text -> Spellings.plain(text).contains(stem));
   }
 }

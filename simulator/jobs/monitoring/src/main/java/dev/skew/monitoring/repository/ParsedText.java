@@ -44,7 +44,22 @@ record ParsedText(List<ConfigFile> documents, Optional<UnreadFile> failure) {
         return plain;
       }
     }
-    return parse(id, MaskedText.of(text, language), subjects, lines);
+    ParsedText masked = parse(id, MaskedText.of(text, language), subjects, lines);
+    return language.isEvidentIn(text) ? masked.unrendered() : masked;
+  }
+
+  /** Only the rendered text could show that a template is invalid. */
+  private ParsedText unrendered() {
+    return new ParsedText(
+        documents,
+        failure.map(
+            each ->
+                new UnreadFile(
+                    each.id(),
+                    each.origin(),
+                    each.subjects(),
+                    UnreadFile.Cause.TEMPLATE,
+                    each.detail())));
   }
 
   private static ParsedText parse(

@@ -6,6 +6,8 @@ import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -130,6 +132,23 @@ public record RepositoryFile(
     try {
       return Optional.of(content.get());
     } catch (BadInputException e) {
+      return Optional.empty();
+    }
+  }
+
+  /**
+   * The start of a file that is too large or not UTF-8, as far as it shows keys; empty if the file
+   * cannot be opened.
+   */
+  public Optional<String> legibleStart() {
+    if (location.isEmpty()) {
+      return Optional.empty();
+    }
+    try (InputStream in = Files.newInputStream(location.get())) {
+      String head = new String(in.readNBytes(InputFiles.MAX_TEXT_BYTES), StandardCharsets.UTF_8);
+      // Without its NUL bytes and its byte order mark, UTF-16 shows its keys too.
+      return Optional.of(head.replaceAll("[\\x00\\uFFFD]", ""));
+    } catch (IOException e) {
       return Optional.empty();
     }
   }

@@ -6,7 +6,6 @@ import dev.skew.observe.pager.RoutingDocument;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputFiles;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -128,12 +127,7 @@ final class RepositoryReader {
     } catch (BadInputException e) {
       // Large and binary files with this extension are data.
       if (!file.name().endsWith(".json")) {
-        unread.add(
-            new UnreadFile(
-                Origin.stated(file.name(), 1),
-                EnumSet.allOf(Subject.class),
-                UnreadFile.Cause.UNREADABLE,
-                String.join("; ", e.problems())));
+        unread.add(UnreadableFiles.describe(file, String.join("; ", e.problems())));
       }
       return Optional.empty();
     }

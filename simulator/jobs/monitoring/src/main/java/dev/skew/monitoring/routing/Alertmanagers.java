@@ -69,7 +69,7 @@ public final class Alertmanagers {
         .filter(each -> each.has("route") || each.has("receivers"))
         .forEach(this::addFile);
     for (UnreadFile file : deployment.repository().unread()) {
-      if (file.subjects().contains(Subject.ROUTING)) {
+      if (file.subjects().contains(Subject.ROUTING) || !runnersOf(file.id()).isEmpty()) {
         plain.add(new Configured(file.origin().source(), Alertmanager.unread(file.origin())));
       }
     }
@@ -82,11 +82,14 @@ public final class Alertmanagers {
     }
   }
 
+  private List<Container> runnersOf(String id) {
+    return deployment.containers().stream()
+        .filter(each -> isAlertmanager(each) && Router.runs(each, id))
+        .toList();
+  }
+
   private void addFile(ConfigFile file) {
-    List<Container> running =
-        deployment.containers().stream()
-            .filter(each -> isAlertmanager(each) && Router.runs(each, file.id()))
-            .toList();
+    List<Container> running = runnersOf(file.id());
     if (running.isEmpty() && (operated.isBase(file) || !isConfiguration(file))) {
       return;
     }

@@ -106,8 +106,18 @@ public final class RouterReader {
             .map(each -> gaps.contains(each.place()) ? emptyEntry(each.place()) : each)
             .toList(),
         Router.partOf(file),
-        provenance.doubt().or(() -> logicIn(file)));
+        provenance.doubt().filter(any -> !hasMapForList(file)).or(() -> logicIn(file)));
     return running(file, reading);
+  }
+
+  /** Unknown values can add what is missing, but a map that is merged with them stays a map. */
+  private static boolean hasMapForList(ConfigFile file) {
+    return file.descendants()
+        .flatMap(
+            each ->
+                Stream.of("routes", "receivers", "inhibit_rules")
+                    .flatMap(key -> each.part(key).stream()))
+        .anyMatch(list -> !list.entries().isEmpty() && !list.hasTemplatedKeys());
   }
 
   private static Objection emptyEntry(Origin place) {

@@ -155,19 +155,39 @@ public final class RuleUnits {
     }
     Optional<ConfigFile> list = GroupLists.asRuleFile(value);
     if (list.isPresent()) {
-      list.filter(this::isNew)
-          .map(RuleUnits::ofValues)
-          .filter(
-              unit -> unit.allRules().stream().map(unit::originOf).noneMatch(placedRules::contains))
-          .ifPresent(units::add);
-    } else if (value.items("groups").stream().anyMatch(group -> group.has("rules"))) {
-      units.add(ofValues(value));
-    } else if ((value.has("alert") && value.has("expr"))
-        || RuleDocument.resemblesRules(value.text())) {
+      list.filter(this::isNew).ifPresent(this::addUnlessPlaced);
+    } else if (hasGroups(value)) {
+      addUnlessPlaced(value);
+    } else if (value.has("alert") && value.has("expr")) {
       loose.add(value.origin());
+    } else if (RuleDocument.resemblesRules(value.text())) {
+      searchText(value, loose);
     } else {
       value.entries().values().forEach(each -> search(each, loose));
       value.items().forEach(each -> search(each, loose));
+    }
+  }
+
+  private static boolean hasGroups(ConfigFile value) {
+    return value.items("groups").stream().anyMatch(group -> group.has("rules"));
+  }
+
+  /** A variable or a value can hold a whole file, or further values, as a text. */
+  private void searchText(ConfigFile value, List<Origin> loose) {
+    List<ConfigFile> documents =
+        Repository.parse(value, value.text()).stream()
+            .filter(each -> !each.root().isScalar())
+            .toList();
+    if (documents.isEmpty()) {
+      loose.add(value.origin());
+    }
+    documents.forEach(each -> search(each, loose));
+  }
+
+  private void addUnlessPlaced(ConfigFile value) {
+    RuleUnit unit = ofValues(value);
+    if (unit.allRules().stream().map(unit::originOf).noneMatch(placedRules::contains)) {
+      units.add(unit);
     }
   }
 }

@@ -23,6 +23,9 @@ public enum TemplateLanguage {
   private static final Pattern TERRAFORM_VALUE = Pattern.compile("(?m)^[^#\\n]*\\$\\{\\s*+[a-z]");
   private static final Pattern GO_ESCAPE = Pattern.compile("\\{\\{-?\\s*+(`|\"[^\"{]*+\\{\\{)");
 
+  private static final Pattern GO_STATEMENT =
+      Pattern.compile("(?m)^ *+\\{\\{-? *+(/\\*|(if|range|with|define) )");
+
   /** The data that Prometheus and Alertmanager give their own templates. */
   private static final Pattern ALERT_DATA =
       Pattern.compile(
@@ -58,5 +61,15 @@ public enum TemplateLanguage {
       return JINJA;
     }
     return GO_ESCAPE.matcher(text).find() || !ALERT_DATA.matcher(text).find() ? GO : SUBSTITUTION;
+  }
+
+  /** Whether a text has a statement or an escape, which neither YAML nor an alert would have. */
+  public boolean isEvidentIn(String text) {
+    return switch (this) {
+      case JINJA -> JINJA_STATEMENT.matcher(text).find();
+      case TERRAFORM -> TERRAFORM_DIRECTIVE.matcher(text).find();
+      case GO -> GO_ESCAPE.matcher(text).find() || GO_STATEMENT.matcher(text).find();
+      case SUBSTITUTION -> false;
+    };
   }
 }

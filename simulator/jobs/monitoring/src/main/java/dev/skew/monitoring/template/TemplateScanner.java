@@ -16,6 +16,8 @@ final class TemplateScanner {
   private static final Pattern GO_START = Pattern.compile("\\{\\{|\\$\\{(?=[A-Z])");
   private static final Pattern VARIABLE_START =
       Pattern.compile("\\{\\{(?= *+[A-Z]\\w*+ *+}})|\\$\\{(?=[A-Za-z_])");
+  private static final Pattern JINJA_COMMENT_END = Pattern.compile("#}");
+  private static final Pattern GO_COMMENT_END = Pattern.compile("\\*/\\s*+-?}}");
   private static final Pattern RAW_END = Pattern.compile("\\{%[-+]?\\s*+endraw\\s*+[-+]?%}");
   private static final Pattern STRING =
       Pattern.compile(
@@ -55,7 +57,7 @@ final class TemplateScanner {
       addText(start.start());
       switch (start.group()) {
         case "$${", "%%{" -> add(Token.Kind.TEXT, start.group().substring(1), start.end());
-        case "{#" -> addComment("#}");
+        case "{#" -> addComment(JINJA_COMMENT_END);
         case "{%" -> addTag("%}", this::addStatement);
         case "%{" -> addTag("}", this::addStatement);
         case "${" -> addTag("}", this::addExpression);
@@ -75,18 +77,18 @@ final class TemplateScanner {
 
   private void addDoubleBraces() {
     if (text.startsWith("{{/*", position) || text.startsWith("{{- /*", position)) {
-      addComment("}}");
+      addComment(GO_COMMENT_END);
     } else {
       addTag("}}", language == TemplateLanguage.GO ? this::addGoAction : this::addExpression);
     }
   }
 
-  private void addComment(String closer) {
-    int end = text.indexOf(closer, position);
-    if (end < 0) {
-      addText(text.length());
+  private void addComment(Pattern closer) {
+    Matcher end = closer.matcher(text);
+    if (end.find(position)) {
+      add(Token.Kind.SILENT, "", end.end());
     } else {
-      add(Token.Kind.SILENT, "", end + closer.length());
+      addText(text.length());
     }
   }
 

@@ -21,13 +21,14 @@ import java.util.stream.Stream;
  * The manifests of a local Helm chart.
  *
  * @param directory the directory of the chart, up to and including the last separator
+ * @param problems why Helm could not render it, in which case the manifests are empty
  */
-public record RenderedChart(String directory, SourceFile manifests) {
+public record RenderedChart(String directory, SourceFile manifests, List<String> problems) {
 
   /**
    * Renders the charts among some files, except libraries and those inside another.
    *
-   * @throws BadInputException if one cannot be rendered
+   * @throws BadInputException if there are charts, and none can be rendered
    */
   public static List<RenderedChart> among(List<String> fileNames, Rendering rendering) {
     Documents documents = new Documents();
@@ -40,22 +41,30 @@ public record RenderedChart(String directory, SourceFile manifests) {
     Map<String, SourceFile> byName = new TreeMap<>();
     charts.forEach(each -> byName.putIfAbsent(documents.text(each, "name"), each));
     Renderer renderer = rendering.renderer(new Notes());
+    List<RenderedChart> rendered =
+        charts.stream()
+            .filter(each -> !documents.text(each, "type").equals("library"))
+            .filter(
+                each ->
+                    charts.stream()
+                        .noneMatch(outer -> each.name().startsWith(outer.directory() + "charts/")))
+            .map(each -> of(each, renderer, byName))
+            .toList();
+    if (!rendered.isEmpty() && rendered.stream().allMatch(RenderedChart::hasFailed)) {
+      throw new BadInputException(rendered.get(0).problems);
+    }
+    return rendered;
+  }
+
+  private static RenderedChart of(
+      SourceFile chart, Renderer renderer, Map<String, SourceFile> byName) {
     try {
-      return charts.stream()
-          .filter(each -> !documents.text(each, "type").equals("library"))
-          .filter(
-              each ->
-                  charts.stream()
-                      .noneMatch(outer -> each.name().startsWith(outer.directory() + "charts/")))
-          .map(
-              each ->
-                  new RenderedChart(
-                      each.directory(),
-                      new SourceFile.Rendered(
-                          each.name(), renderer.chart(each, List.of(), byName))))
-          .toList();
+      String text = renderer.chart(chart, List.of(), byName);
+      return new RenderedChart(
+          chart.directory(), new SourceFile.Rendered(chart.name(), text), List.of());
     } catch (InitException e) {
-      throw new BadInputException(e.problems());
+      return new RenderedChart(
+          chart.directory(), new SourceFile.Rendered(chart.name(), ""), e.problems());
     }
   }
 
@@ -66,21 +75,36 @@ public record RenderedChart(String directory, SourceFile manifests) {
         rendering);
   }
 
-  /** The files with the manifests of each chart in place of its templates and values. */
+  /**
+   * The files with the manifests of each chart in place of its templates and values. A chart that
+   * has failed keeps those, and its manifests are a file that cannot be read.
+   */
   public static List<RepositoryFile> substitute(
       List<RenderedChart> charts, List<RepositoryFile> files) {
     List<RepositoryFile> result = new ArrayList<>(files);
     for (RenderedChart chart : charts) {
       result.removeIf(each -> chart.replaces(each.name()));
-      result.add(new RepositoryFile(chart.manifests.name(), "", chart.manifests::text));
+      result.add(new RepositoryFile(chart.manifests.name(), "", chart::text));
     }
     return result;
   }
 
   /** Whether the manifests take the place of a file. */
   public boolean replaces(String fileName) {
-    return Stream.of("templates/", "charts/", "files/", "values")
-        .anyMatch(start -> fileName.startsWith(directory + start));
+    return !hasFailed()
+        && Stream.of("templates/", "charts/", "files/", "values")
+            .anyMatch(start -> fileName.startsWith(directory + start));
+  }
+
+  private boolean hasFailed() {
+    return !problems.isEmpty();
+  }
+
+  private String text() {
+    if (hasFailed()) {
+      throw new BadInputException(problems);
+    }
+    return manifests.text();
   }
 
   private record ChartFile(String name) implements SourceFile {

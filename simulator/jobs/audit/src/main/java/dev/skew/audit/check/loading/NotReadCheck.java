@@ -43,7 +43,13 @@ record NotReadCheck(CheckInfo info) implements Check {
       String name = file.origin().source();
       Optional<String> chart = FileNames.chartOf(name).filter(repository::exists);
       String text = String.join("\n", repository.linesOf(name));
-      if (file.cause() == UnreadFile.Cause.UNREADABLE || text.contains("ENC[")) {
+      if (file.cause() == UnreadFile.Cause.UNREADABLE && isOutputOfHelm(name)) {
+        findings.add(
+            info.note(
+                file.origin(),
+                "this Helm chart was not rendered: " + file.detail(),
+                "if it concerns monitoring, audit it with the values that it needs"));
+      } else if (file.cause() == UnreadFile.Cause.UNREADABLE || text.contains("ENC[")) {
         opaque.add(file);
       } else if (chart.isPresent()) {
         byChart.computeIfAbsent(chart.get(), key -> new ArrayList<>()).add(file);
@@ -67,7 +73,12 @@ record NotReadCheck(CheckInfo info) implements Check {
   }
 
   static boolean concernsMonitoring(UnreadFile file) {
-    return file.subjects().stream().anyMatch(each -> each != Subject.DEPLOYMENT);
+    return file.cause() == UnreadFile.Cause.UNREADABLE
+        || file.subjects().stream().anyMatch(each -> each != Subject.DEPLOYMENT);
+  }
+
+  private static boolean isOutputOfHelm(String name) {
+    return FileNames.last(name).startsWith("Chart.yaml ");
   }
 
   private static String adviceFor(UnreadFile file, String text) {
