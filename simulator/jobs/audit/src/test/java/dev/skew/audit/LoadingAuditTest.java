@@ -187,7 +187,7 @@ class LoadingAuditTest {
                     "{{- if .Values.on }}\nkind: PrometheusRule\n{{- end }}")
                 .findings())
         .isEqualTo("note not-read");
-    assertThat(TEAM.adding("values.yaml", "alerts: [{alert: More, expr: up == 0}]").findings())
+    assertThat(TEAM.adding("values.yaml", "alerts: [{alert: More, expr: up, above: 1}]").findings())
         .isEqualTo("note not-read");
   }
 

@@ -12,10 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The Services, workloads and namespaces that the manifests of a repository state. */
 public final class ClusterObjects {
+
+  private static final Pattern LITERAL_NAME =
+      Pattern.compile("(?m)metadata:[\\s{]*+name: *+[\"']?[a-z0-9][a-z0-9.-]*+[\"']? *+([,}]|$)");
 
   private final Repository repository;
   private final Overlays overlays;
@@ -116,7 +120,10 @@ public final class ClusterObjects {
     int depth = FileNames.sharedDepth(reference.source(), object.file().origin().source());
     return templates.stream()
         .filter(each -> FileNames.sharedDepth(reference.source(), each.source()) >= depth)
-        .filter(each -> mayName(each.source(), Spellings.stem(object.name())))
+        .filter(
+            each ->
+                mayName(each.source(), Spellings.stem(object.name()))
+                    || hasNameless(each.source(), object.kind()))
         .findFirst()
         .map(each -> each.says("was not read, and may define what is meant"));
   }
@@ -137,5 +144,13 @@ public final class ClusterObjects {
     return Stream.of(Stream.of(FileNames.lastTwo(template)), ofFiles, ofReleases)
         .flatMap(texts -> texts)
         .anyMatch(text -> Spellings.plain(text).contains(stem));
+  }
+
+  /** Outside a chart, the files do not show which name a template or a broken file gives. */
+  private boolean hasNameless(String template, String kind) {
+    String text = String.join("\n", repository.linesOf(template));
+    return FileNames.chartOf(template).filter(repository::exists).isEmpty()
+        && text.contains("kind: " + kind)
+        && !LITERAL_NAME.matcher(text).find();
   }
 }

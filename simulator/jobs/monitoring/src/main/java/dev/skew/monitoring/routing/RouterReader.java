@@ -85,7 +85,8 @@ public final class RouterReader {
   }
 
   /** Values of a chart that are not in the files can complete the configuration. */
-  Alertmanager checked(ConfigFile file, Optional<Version> version, Provenance provenance) {
+  Alertmanager checked(ConfigFile file, Optional<Version> version, Provenance ofValues) {
+    Provenance provenance = hasMapForList(file) ? Provenance.STATED : ofValues;
     Program program = Program.strict("Alertmanager", version);
     TreeReading reading = read(file, Form.FILE);
     List<Objection> found = ConfigurationRules.check(file, program, Optional.empty());
@@ -106,7 +107,7 @@ public final class RouterReader {
             .map(each -> gaps.contains(each.place()) ? emptyEntry(each.place()) : each)
             .toList(),
         Router.partOf(file),
-        provenance.doubt().filter(any -> !hasMapForList(file)).or(() -> logicIn(file)));
+        provenance.doubt().or(() -> logicIn(file)));
     return running(file, reading);
   }
 

@@ -50,7 +50,8 @@ final class RuleArgumentsTest {
           b.yml       | groups: []                   | 2 | contains no rules
           other/b.yml | ''                           | 1 | not rule files: other/b.yml
           a.old.yml   | RULES                        | 1 | tests or examples: a.old.yml
-          b.yml       | shop: [{alert: A, expr: up}] | 1 | rules not read
+          b.yml       | shop: [{alert: A, expr: up}] | 2 | ''
+          b.yml       | shop: [{alert: A, expr: up, above: 1}] | 1 | rules not read
           b.yml       | shop: {groups: [{name: b, rules: [{alert: A, expr: up, for: soon}]}]} | 2 | until the template is rendered
           up.sh       | exit                         | 1 | ''
           """)

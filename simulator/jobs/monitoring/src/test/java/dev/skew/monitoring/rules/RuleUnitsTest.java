@@ -27,7 +27,8 @@ final class RuleUnitsTest {
           {kind: VMRule, spec: {groups: GROUPS}}         | FOREIGN  | false
           shop: {own: [{labels: {}, groups: GROUPS}]}    | VALUES   | false
           [{shop: GROUPS}]                               | VALUES   | false
-          shop: [{alert: Down, expr: up}]                | ''       | true
+          shop: [{alert: Down, expr: up}]                | VALUES   | false
+          shop: [{alert: Down, expr: up, above: 1}]      | ''       | true
           shop: [{name: a, rules: [{alert: Down}]}]      | ''       | false
           """)
   void thePlaceOfRulesShowsHowTheyReachAServer(String text, String form, boolean isUnread) {

@@ -1,0 +1,125 @@
+package dev.skew.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.monitoring.Wiring;
+import dev.skew.monitoring.evidence.Answer;
+import dev.skew.monitoring.evidence.Doubt;
+import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.testkit.Checkout;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What Skew cannot read affects only what refers to it, and plain rules are read anywhere. */
+class LocalDoubtTest {
+
+  private static final Path CASES =
+      Checkout.path("simulator/jobs/audit/src/test/resources/audit-cases");
+  private static final String ENCRYPTED = "\0GITCRYPT\0\u00ff\u0001\u0090";
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          templated-routing   | YES     | ''
+          encrypted-neighbor  | YES     | ''
+          vmrule-params       | UNKNOWN | ''
+          rules-in-values     | NO      | error unreachable-threshold
+          raw-rules           | NO      | error unreachable-threshold
+          nested-stack-values | ''      | error invalid-file
+          """)
+  void answersWhatTheReadableFilesDecide(String directory, String wired, String defects) {
+    Outcome outcome = audit(directory, text -> text);
+
+    assertThat(answers(outcome)).isEqualTo(wired);
+    assertThat(outcome.defects()).isEqualTo(defects);
+  }
+
+  @Test
+  void aTemplateThatCannotBeReadIsNoInvalidFile() {
+    Outcome outcome =
+        audit("templated-routing", text -> text.replace("route: {", "route: {{ .root }} {["));
+
+    assertThat(outcome.findings()).isEqualTo("note not-read");
+    assertThat(answers(outcome)).isEqualTo("UNKNOWN");
+  }
+
+  @Test
+  void anEncryptedFileIsNotBlamedOnItsEncoding() {
+    assertThat(audit("encrypted-neighbor", text -> text).messagesOf("not-read"))
+        .contains("encrypted")
+        .doesNotContain("UTF-8");
+  }
+
+  @Test
+  void aVmRuleLacksItsVmAlert() {
+    assertThat(audit("vmrule-params", text -> text).path("OrdersDown").loaded().doubt())
+        .contains(Doubt.NO_SERVER);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          prometheusRule: { enabled: true, RULES }                      | false | YES
+          prometheusRule: { enabled: false, RULES }                     | false | UNKNOWN
+          prometheusRule: { enabled: true, RULES }                      | true  | UNKNOWN
+          prometheusRule: { enabled: true, labels: { release: stack }, RULES } | true | YES
+          metrics: { serviceMonitor: {}, rules: { enabled: true, RULES } } | false | YES
+          ruler: { rules: { enabled: true, RULES } }                    | false | UNKNOWN
+          """)
+  void aChartDeploysTheRulesThatItIsAskedFor(String values, boolean needsLabel, Answer loaded) {
+    String rules = "rules: [{ alert: ProbeFailed, expr: probe_success == 0 }]";
+    Outcome outcome =
+        audit(
+            "rules-in-values",
+            text ->
+                text.replaceFirst("(?s)prometheusRule:.*", values.replace("RULES", rules))
+                    .replace(
+                        "ruleSelectorNilUsesHelmValues: false",
+                        "ruleSelectorNilUsesHelmValues: " + needsLabel));
+
+    assertThat(outcome.audit().alerts()).hasSize(1);
+    assertThat(outcome.path("ProbeFailed").loaded().answer()).isEqualTo(loaded);
+  }
+
+  @Test
+  void anEncryptedRoutingThatAlertmanagerRunsLeavesTheAnswerUnknown(@TempDir Path directory)
+      throws IOException {
+    for (RepositoryFile file : RepositoryFile.at(CASES.resolve("control-files"))) {
+      Files.writeString(
+          directory.resolve(file.path()),
+          file.content().get().replace("./alertmanager.yml", "./secret.yml"));
+    }
+    Files.writeString(directory.resolve("secret.yml"), ENCRYPTED, StandardCharsets.ISO_8859_1);
+
+    Audit audit = Auditor.ofFiles(Wiring.read(RepositoryFile.at(directory)));
+
+    assertThat(audit.unknowns()).map(Unknown::doubt).containsExactly(Doubt.UNREAD_FILE);
+  }
+
+  private static Outcome audit(String directory, UnaryOperator<String> edit) {
+    List<RepositoryFile> files =
+        RepositoryFile.at(CASES.resolve(directory)).stream()
+            .map(file -> file.withContent(() -> edit.apply(file.content().get())))
+            .toList();
+    return new Outcome(Auditor.ofFiles(Wiring.read(files)));
+  }
+
+  private static String answers(Outcome outcome) {
+    return outcome.audit().alerts().stream()
+        .map(each -> each.isWired().name())
+        .collect(Collectors.joining(" "));
+  }
+}
