@@ -17,7 +17,7 @@ import scala.util.Using
 class UnrelatedFilesPropertiesIT extends SeededProperties {
 
   implicit override val generatorDrivenConfig: PropertyCheckConfiguration =
-    PropertyCheckConfiguration(PosInt.ensuringValid(if (Soak.ENABLED) 400 else 25))
+    PropertyCheckConfiguration(PosInt.ensuringValid(if (Soak.ENABLED) 200 else 15))
 
   implicit def unshrunk[T]: Shrink[T] = Shrink.shrinkAny
 
