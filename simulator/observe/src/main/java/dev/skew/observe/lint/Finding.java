@@ -52,6 +52,10 @@ public record Finding(
     return kind.page();
   }
 
+  Finding suggesting(String other) {
+    return new Finding(kind, problem, other, isNote, effect, maySilence);
+  }
+
   Finding withoutEffect() {
     return new Finding(kind, problem, suggestion, isNote, Effect.NONE);
   }

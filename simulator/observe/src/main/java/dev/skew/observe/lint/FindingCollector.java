@@ -4,8 +4,6 @@ import dev.skew.kernel.text.Problem;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.lint.Finding.Effect;
 import dev.skew.observe.promql.Expr;
-import dev.skew.observe.promql.ExprEdits;
-import dev.skew.observe.promql.PromqlEngine;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +15,7 @@ final class FindingCollector {
   private final RuleGroup group;
   private final ProblemLocator locator;
   private final LintContext context;
+  private final Fixes fixes;
   private final List<Finding> findings = new ArrayList<>();
 
   /**
@@ -31,10 +30,11 @@ final class FindingCollector {
     this.group = group;
     this.locator = locator;
     this.context = context;
+    this.fixes = new Fixes(expression);
   }
 
   List<Finding> all() {
-    return findings;
+    return fixes.completed(findings);
   }
 
   RuleGroup group() {
@@ -67,7 +67,7 @@ final class FindingCollector {
 
   /** The text of the whole expression after a change to one part of it. */
   String replacing(Expr part, Expr replacement) {
-    return PromqlEngine.format(ExprEdits.replace(expression, part, replacement));
+    return fixes.replacing(part, replacement);
   }
 
   /** Whether a part is inside an operand of vector matching, so that its labels must not change. */
