@@ -37,6 +37,8 @@ class AuditCasesTest {
           text-only               | YES        | ''
           count-or-absent         | YES        | ''
           config-in-workdir       | ''         | ''
+          one-cause-many-errors   | NO         | no-such-value
+          half-a-fix              | UNKNOWN    | short-window
           route-value             | YES        | unused-route misspelled-label
           dead-but-wired          | NO UNKNOWN | unreachable-threshold name-contradicts-selector
           wrong-fix               | NO         | own-partner
@@ -141,7 +143,7 @@ class AuditCasesTest {
     assertThat(audit.alerts()).map(AlertPath::isWired).containsExactly(Answer.YES);
   }
 
-  private static Audit audit(String directory) {
+  static Audit audit(String directory) {
     return Auditor.ofFiles(Wiring.read(RepositoryFile.at(CASES.resolve(directory))));
   }
 }

@@ -86,12 +86,20 @@ public record AuditFinding(
     return new AuditFinding(check, Level.NOTE, place, message, broken, alerts, evidence, fix, page);
   }
 
-  /** Gives each cause one finding with all of its alerts, and sorts the weightiest first. */
+  private boolean isAtPlace(Fact fact) {
+    return fact.origin().equals(place);
+  }
+
+  /**
+   * Gives each cause one finding with all of its alerts, and sorts the weightiest first. Findings
+   * on several lines of a file become one if their alerts or their evidence still show each line.
+   */
   public static List<AuditFinding> merge(List<AuditFinding> findings) {
     record Cause(String check, Level level, String message, String fix, String file, int line) {}
     Map<Cause, List<AuditFinding>> byCause = new LinkedHashMap<>();
     for (AuditFinding each : findings) {
       boolean isAtRule = each.alerts.size() == 1 && each.alerts.get(0).origin().equals(each.place);
+      boolean listsPlace = each.evidence.stream().anyMatch(each::isAtPlace);
       Cause cause =
           new Cause(
               each.check,
@@ -99,7 +107,7 @@ public record AuditFinding(
               each.message,
               each.fix,
               each.place.source(),
-              isAtRule ? 0 : each.place.line());
+              isAtRule || listsPlace ? 0 : each.place.line());
       byCause.computeIfAbsent(cause, key -> new ArrayList<>()).add(each);
     }
     return byCause.values().stream()

@@ -67,6 +67,29 @@ record Scrape(
         : job.seriesOf(metric, target).droppedAt();
   }
 
+  /**
+   * A probe has only its own results, and none of the metrics of what it tests. Other exporters
+   * also answer at {@code /probe}, so the path alone does not tell.
+   */
+  boolean isBlackboxProbe() {
+    Optional<KnownExporter> blackbox = KnownExporter.named("blackbox");
+    if (!program.exporter().equals(blackbox) || !job.path().endsWith("/probe")) {
+      return false;
+    }
+    boolean hasItsAddress =
+        target
+            .address()
+            .filter(
+                each ->
+                    each.port().equals(blackbox.orElseThrow().port())
+                        || KnownExporter.named(each.host()).equals(blackbox))
+            .isPresent();
+    return hasItsAddress
+        || job.settings().stream()
+            .flatMap(each -> each.texts("params", "module").stream())
+            .anyMatch(module -> module.matches("(https?|tcp|icmp|dns|grpc)(_.*)?"));
+  }
+
   boolean isDiscovered() {
     return TargetPrograms.isDiscovered(job, target);
   }

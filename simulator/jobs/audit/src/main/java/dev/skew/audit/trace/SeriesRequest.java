@@ -117,7 +117,10 @@ record SeriesRequest(
       return fitOfExporter(exporter.get(), scrape, isNamed);
     }
     TargetPrograms.Program program = scrape.program();
-    if (isNamed || program.isNamedAfter(family)) {
+    if (scrape.isBlackboxProbe() && !family.prefix().matches("probe|")) {
+      return Fit.NONE;
+    }
+    if (isNamed || isNamedAfterProgram(scrape)) {
       return Fit.MEANT;
     }
     boolean isOfCommonProgram = family.author() == MetricFamily.Author.COMMON_PROGRAM;
@@ -136,6 +139,15 @@ record SeriesRequest(
               ? unlinked(scrape)
               : Fit.APPLICATION;
     };
+  }
+
+  /** The job of an exporter is often named after the application whose host or store it watches. */
+  private boolean isNamedAfterProgram(Scrape scrape) {
+    boolean watchesOther =
+        family.author() == MetricFamily.Author.OTHER
+            && scrape.program().exporter().isPresent()
+            && scrape.target().probedUrl().isEmpty();
+    return !watchesOther && scrape.program().isNamedAfter(family);
   }
 
   private static Fit unlinked(Scrape scrape) {

@@ -6,6 +6,7 @@ import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Part;
 import dev.skew.monitoring.evidence.PartialLabels;
 import dev.skew.monitoring.prometheus.PrometheusServer;
+import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.routing.Alertmanager;
 import dev.skew.monitoring.ruler.RemoteRuler;
 import dev.skew.monitoring.rules.RuleUnit;
@@ -42,6 +43,10 @@ public final class Tracer {
       new IdentityHashMap<>();
   private int traceCount;
 
+  /** The sender differs from the loader only for rules that no server loads. */
+  private record Way(
+      PlacedUnit.Loader loader, PlacedUnit.Loader sender, Alertmanager alertmanager) {}
+
   public Tracer(Wiring wiring, List<PlacedUnit> units, ServerKnowledge knowledge) {
     this.wiring = wiring;
     this.units = units;
@@ -52,8 +57,7 @@ public final class Tracer {
     List<TracedAlert> all = new ArrayList<>();
     for (PlacedUnit placed : units) {
       List<AlertName> names = placed.alertNames();
-      List<List<Trace>> ways =
-          loadersOf(placed).stream().flatMap(loader -> follow(names, loader)).toList();
+      List<List<Trace>> ways = waysOf(placed).map(way -> follow(names, way)).toList();
       for (int i = 0; i < names.size(); i++) {
         int position = i;
         all.add(
@@ -84,15 +88,38 @@ public final class Tracer {
         : placed.loaders();
   }
 
-  /** The traces of all alerts of a unit, for each Alertmanager of its server. */
-  private Stream<List<Trace>> follow(List<AlertName> names, PlacedUnit.Loader loader) {
-    List<Rule.Alerting> rules = loader.unit().alerts();
-    return alertmanagersOf(loader).stream()
-        .map(
-            alertmanager ->
-                IntStream.range(0, rules.size())
-                    .mapToObj(i -> trace(names.get(i), rules.get(i), loader, alertmanager))
-                    .toList());
+  private Stream<Way> waysOf(PlacedUnit placed) {
+    List<Way> ways = new ArrayList<>();
+    for (PlacedUnit.Loader loader : loadersOf(placed)) {
+      for (PlacedUnit.Loader sender : sendersOf(placed, loader)) {
+        alertmanagersOf(sender).forEach(each -> ways.add(new Way(loader, sender, each)));
+      }
+    }
+    return ways.stream();
+  }
+
+  /** Rules that are not loaded would get the labels of the servers for which they are meant. */
+  private List<PlacedUnit.Loader> sendersOf(PlacedUnit placed, PlacedUnit.Loader loader) {
+    if (!placed.isLeftOut() || placed.isLoaded().isPossible()) {
+      return List.of(loader);
+    }
+    List<PlacedUnit.Loader> meant =
+        wiring.servers().stream()
+            .filter(each -> each.rules().loads(placed.unit()).isPresent())
+            .map(each -> new PlacedUnit.Loader(each, placed.unit(), placed.isLoaded()))
+            .toList();
+    return meant.isEmpty()
+        ? List.of(loader)
+        : FileNames.nearest(
+            placed.unit().file().origin().source(), meant, each -> each.server().origin().source());
+  }
+
+  /** The traces of all alerts of a unit. */
+  private List<Trace> follow(List<AlertName> names, Way way) {
+    List<Rule.Alerting> rules = way.loader().unit().alerts();
+    return IntStream.range(0, rules.size())
+        .mapToObj(i -> trace(names.get(i), rules.get(i), way))
+        .toList();
   }
 
   private List<Alertmanager> alertmanagersOf(PlacedUnit.Loader loader) {
@@ -104,10 +131,12 @@ public final class Tracer {
         : wiring.alertmanagers().near(loader.unit().file().origin().source());
   }
 
-  private Trace trace(
-      AlertName name, Rule.Alerting rule, PlacedUnit.Loader loader, Alertmanager alertmanager) {
+  private Trace trace(AlertName name, Rule.Alerting rule, Way way) {
+    PlacedUnit.Loader loader = way.loader();
+    PlacedUnit.Loader sender = way.sender();
     Ruler ruler = rulers.computeIfAbsent(loader.server(), any -> rulerOf(loader));
-    List<PartialLabels> labels = ruler.labels().ofAlert(rule);
+    List<PartialLabels> labels =
+        rulers.computeIfAbsent(sender.server(), any -> rulerOf(sender)).labels().ofAlert(rule);
     return new Trace(
         name,
         new Part(Part.Kind.ALERT, name.origin(), String.valueOf(traceCount++)),
@@ -116,9 +145,9 @@ public final class Tracer {
         ruler,
         loader.isLoaded().and(knowledge.rulesOf(loader.server()).loads(loader.unit(), rule)),
         throughDataSource(ruler.presenceOf(rule.expression()), loader.server()),
-        loader.isBy(NO_SERVER)
-            ? deliveries.route(labels, alertmanager)
-            : deliveries.send(labels, loader.server(), alertmanager));
+        sender.isBy(NO_SERVER)
+            ? deliveries.route(labels, way.alertmanager())
+            : deliveries.send(labels, sender.server(), way.alertmanager()));
   }
 
   private static Presence throughDataSource(Presence series, PrometheusServer server) {
