@@ -73,6 +73,10 @@ public final class TuningGate {
     }
     List<RequirementResult> results = new ArrayList<>();
     gate.requirements().forEach(each -> results.addAll(resultsOf(each)));
+    tuning
+        .history()
+        .flatMap(study -> new HistoryGate(study, gate).checkConstantAlerts())
+        .ifPresent(results::add);
     if (!gate.allowsUntested()) {
       failedCheck(Gate.ALL_TESTED, untestedRules()).ifPresent(results::add);
       failedCheck(Gate.ALL_CONFIRMED, assumedBindings()).ifPresent(results::add);

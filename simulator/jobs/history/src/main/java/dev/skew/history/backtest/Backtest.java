@@ -1,10 +1,13 @@
 package dev.skew.history.backtest;
 
+import dev.skew.judge.rule.RuleLimit;
 import dev.skew.judge.rule.StepwiseQuery;
+import dev.skew.judge.rule.ValueUnit;
 import dev.skew.observe.alert.Firing;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
 import dev.skew.observe.alert.RuleReplay;
+import dev.skew.observe.lint.RecordingRules;
 import dev.skew.observe.pager.Deliveries;
 import dev.skew.observe.pager.Dispatch;
 import dev.skew.observe.pager.Routing;
@@ -25,10 +28,16 @@ public final class Backtest {
   private final History history;
   private final HistoryReplay replay;
   private final List<String> storedRecordings;
+  private final RecordingRules recordings;
   private final List<RuleResult> results = new ArrayList<>();
   private final IdentityHashMap<Rule.Alerting, RuleResult> byRule = new IdentityHashMap<>();
 
-  private Backtest(History history, HistoryReplay replay, List<String> storedRecordings) {
+  private Backtest(
+      History history,
+      HistoryReplay replay,
+      List<String> storedRecordings,
+      RecordingRules recordings) {
+    this.recordings = recordings;
     this.history = history;
     this.replay = replay;
     this.storedRecordings = storedRecordings;
@@ -59,7 +68,8 @@ public final class Backtest {
     }
     HistoryReplay replay = new HistoryReplay(history, groups, evaluated);
     replay.run(plan.evaluatedRange(), alternatives, onEvaluated);
-    Backtest backtest = new Backtest(history, replay, List.copyOf(stored));
+    Backtest backtest =
+        new Backtest(history, replay, List.copyOf(stored), RecordingRules.of(groups));
     RuleAssessor assessor = new RuleAssessor(history, coverage, replay);
     for (Rule rule : evaluated) {
       if (rule instanceof Rule.Alerting alert) {
@@ -116,6 +126,22 @@ public final class Backtest {
   /** Parses an expression in the PromQL of the history's server. */
   public Expr parse(String expression) {
     return history.settings().engine(history.memory()).parse(expression);
+  }
+
+  /**
+   * An expression on the inputs of the recording rules that it reads, where the history has them.
+   */
+  public Unfolded unfolded(Expr expression) {
+    return history.settings().evaluatesRecordingRules()
+        ? Unfolded.of(expression, recordings, storedRecordings)
+        : new Unfolded(expression, List.of());
+  }
+
+  /** The unit of what a rule compares with its threshold. */
+  public ValueUnit unitOf(Rule.Alerting rule) {
+    return RuleLimit.in(rule.expression())
+        .map(limit -> ValueUnit.of(limit, recordings))
+        .orElse(ValueUnit.NONE);
   }
 
   public History history() {

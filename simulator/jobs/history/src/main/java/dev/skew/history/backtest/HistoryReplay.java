@@ -14,6 +14,7 @@ import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.observe.template.TemplateFacts;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.observe.time.TimeRanges;
+import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -97,30 +98,46 @@ final class HistoryReplay implements TransitionSink {
 
       RuleReplay.run(groups, registered, setup, period.fromMillis(), lastMillis(period), this);
       orderedLogs.forEach(log -> log.stop(end));
-      // The next period starts with new rule state, which would never end these series.
-      written
-          .select(List.of(), period.fromMillis(), end)
-          .forEach(each -> written.offer(each.labels(), end + 1, Samples.STALE));
+      endSeries(written, period);
     }
+  }
+
+  /** The next period starts with new rule state, which would never end these series. */
+  private static void endSeries(TimeSeriesStore output, TimeRange period) {
+    output
+        .select(List.of(), period.fromMillis(), period.toMillis())
+        .forEach(each -> output.offer(each.labels(), period.toMillis() + 1, Samples.STALE));
   }
 
   /** Evaluates an alternative after {@link #run}, on the output that the rules have written. */
   void runVariant(Rule.Alerting rule, Rule.Alerting variant) {
     RuleGroup group = group(rule);
     register(variant, group, /* isAlternative= */ true);
-    RuleSetup discarding =
+    // A rule with a recovery threshold reads its own alerts, which must be those of this version.
+    boolean readsItself =
+        ExpressionTraits.selectors(variant.expression())
+            .anyMatch(each -> variant.mayFeed(each.allMatchers()));
+    TimeSeriesStore own = new TimeSeriesStore(TimeSeriesStore.KEEP_ALL_MILLIS);
+    RuleSetup separate =
         new RuleSetup(
             setup.engine(),
-            setup.source(),
-            (series, atMillis, value) -> {},
+            readsItself
+                ? new RecomputedSeries(setup.source(), own, List.of(variant))
+                : setup.source(),
+            (series, atMillis, value) -> {
+              if (readsItself) {
+                own.offer(series, atMillis, value);
+              }
+            },
             any -> setup.phases().phaseMillis(group),
             setup.server());
     List<RuleGroup> alone = List.of(group.with(List.of(variant)));
     TimeRange range = new ReadPlan(alone, history.range(), history.settings()).evaluatedRange();
     for (TimeRange period : TimeRanges.of(range).minus(history.gaps()).list()) {
       RuleReplay.run(
-          alone, any -> List.of(), discarding, period.fromMillis(), lastMillis(period), this);
+          alone, any -> List.of(), separate, period.fromMillis(), lastMillis(period), this);
       log(variant).stop(period.toMillis());
+      endSeries(own, period);
     }
   }
 

@@ -73,14 +73,19 @@ public record Edit(
   }
 
   public Expr expressionOf(Rule.Alerting rule) {
-    Expr written = rule.expression();
-    Expr limited =
-        limit.isPresent()
-            ? RuleLimit.in(written).orElseThrow().withValue(limit.getAsDouble())
-            : written;
+    Expr limited = limit.isPresent() ? withThreshold(rule, limit.getAsDouble()) : rule.expression();
     Expr guarded =
         minimum.map(each -> each.events.requireMoreThan(each.count, limited)).orElse(limited);
     return exclusion.map(each -> SelectorEdits.narrowed(guarded, each)).orElse(guarded);
+  }
+
+  private static Expr withThreshold(Rule.Alerting rule, double value) {
+    RuleLimit written = RuleLimit.in(rule.expression()).orElseThrow();
+    Expr edited = written.withValue(value);
+    return RecoveryThreshold.of(rule)
+        .filter(each -> value != written.value())
+        .map(each -> each.keptBehind(edited, written, value))
+        .orElse(edited);
   }
 
   /** Its condition in a few words, without {@code for}. */

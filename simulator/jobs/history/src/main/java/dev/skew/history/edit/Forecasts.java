@@ -50,6 +50,10 @@ public final class Forecasts {
   /** An added delay of this length counts like half of the sensitivity. */
   private static final double DELAY_MILLIS = Duration.ofMinutes(30).toMillis();
 
+  // A 'for' is far longer if it grows by both this time and this factor.
+  private static final long LARGE_DELAY_MILLIS = Duration.ofMinutes(30).toMillis();
+  private static final int LARGE_FOR_FACTOR = 4;
+
   private static final int TRAFFIC_SAMPLES = 499;
 
   private final Backtest backtest;
@@ -79,6 +83,14 @@ public final class Forecasts {
     return scale;
   }
 
+  /** Whether an edit gives up most of the problems that the rule could tell of. */
+  public boolean isLarge(Edit edit) {
+    boolean isFarLonger =
+        edit.forMillis() - rule.forMillis() > LARGE_DELAY_MILLIS
+            && edit.forMillis() > LARGE_FOR_FACTOR * rule.forMillis();
+    return isFarLonger || edit.limit().stream().anyMatch(each -> scale.orElseThrow().isFar(each));
+  }
+
   /** The course of a count of events during an episode. */
   Shape countIn(MarkedEpisode episode, EventCount events) {
     return counts.computeIfAbsent(events, this::read).shapeOf(episode.episode().firings());
@@ -92,8 +104,23 @@ public final class Forecasts {
   /** What counts the requests behind the rule's share or quantile. */
   Optional<EventCount> requests() {
     return scale
-        .map(each -> each.limit().measured())
-        .flatMap(each -> EventCount.ofWhole(each).or(() -> EventCount.ofQuantile(each)));
+        .map(each -> backtest.unfolded(each.limit().measured()))
+        .flatMap(
+            each ->
+                EventCount.ofWhole(each.expression())
+                    .or(() -> EventCount.ofQuantile(each.expression()))
+                    .map(count -> count.ignoring(each.addedLabels())));
+  }
+
+  /** What counts the failures behind the rule's share. */
+  Optional<EventCount> failures() {
+    return scale
+        .filter(each -> each.limit().isUpper())
+        .map(each -> backtest.unfolded(each.limit().measured()))
+        .flatMap(
+            each ->
+                EventCount.ofPart(each.expression())
+                    .map(count -> count.ignoring(each.addedLabels())));
   }
 
   /** The share of the time in which even a total outage would not reach a minimum. */

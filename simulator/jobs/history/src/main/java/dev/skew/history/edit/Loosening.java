@@ -3,8 +3,6 @@ package dev.skew.history.edit;
 import dev.skew.history.episode.LabelPattern;
 import dev.skew.history.episode.MarkedEpisode;
 import dev.skew.history.episode.Shape;
-import dev.skew.judge.rule.EventCount;
-import dev.skew.judge.rule.RuleLimit;
 import dev.skew.judge.setting.Margin;
 import dev.skew.judge.statistics.RoundNumbers;
 import dev.skew.observe.alert.RuleDocument;
@@ -44,7 +42,28 @@ public record Loosening(Forecasts forecasts, LabelPattern labels, TimeRange rang
    * @param allowed the episodes of noise that may remain
    */
   public List<Forecast> edits(List<MarkedEpisode> noise, List<MarkedEpisode> kept, double allowed) {
-    return ranked(candidates(noise, kept), noise, kept, allowed);
+    List<Forecast> ranked = ranked(candidates(noise, kept), noise, kept, allowed);
+    return ranked.stream().sorted(Comparator.comparingInt(each -> placeOf(each, ranked))).toList();
+  }
+
+  /**
+   * A moved threshold makes the rule less sensitive for all series, so it goes behind an exclusion
+   * that does as well.
+   */
+  private static int placeOf(Forecast edit, List<Forecast> ranked) {
+    int own = 2 * ranked.indexOf(edit);
+    return ranked.stream()
+        .filter(each -> edit.edit().limit().isPresent() && each.edit().limit().isEmpty())
+        .filter(
+            each ->
+                each.edit().exclusion().isPresent()
+                    && each.edit().forMillis() <= edit.edit().forMillis())
+        .filter(
+            each ->
+                each.lost().size() <= edit.lost().size() && each.remaining() <= edit.remaining())
+        .findFirst()
+        .map(each -> Math.max(own, 2 * ranked.indexOf(each) + 1))
+        .orElse(own);
   }
 
   /** The edits that keep the budget, even if other episodes are lost for it. */
@@ -84,7 +103,7 @@ public record Loosening(Forecasts forecasts, LabelPattern labels, TimeRange rang
         forecasts.rule())) { // only its threshold and 'for' can be written
       edits.addAll(minimums(none, noise, kept));
       // Without a real episode, the value that makes the noise may be the one that matters.
-      if (kept.stream().anyMatch(each -> each.mark().isWanted())) {
+      if (kept.stream().anyMatch(each -> each.mark().isWanted() || !each.incidents().isEmpty())) {
         forecasts.inputValues().forEach(each -> edits.add(none.excluding(each)));
       }
       new Exclusions(labels, range)
@@ -180,13 +199,10 @@ public record Loosening(Forecasts forecasts, LabelPattern labels, TimeRange rang
   }
 
   private List<Edit> minimums(Edit base, List<MarkedEpisode> noise, List<MarkedEpisode> kept) {
-    if (forecasts.scale().isEmpty()) {
-      return List.of();
-    }
-    RuleLimit limit = forecasts.scale().get().limit();
     return Stream.of(
             forecasts.requests().map(each -> new Edit.Minimum(each, "request", MAX_REQUESTS)),
-            EventCount.ofPart(limit)
+            forecasts
+                .failures()
                 .map(each -> new Edit.Minimum(each, "failed request", MAX_FAILURES)))
         .flatMap(Optional::stream)
         .filter(most -> most.events().readsCounter())

@@ -35,6 +35,10 @@ public record ValueScale(RuleLimit limit, double usual, double ceiling, boolean 
    */
   private static final double GROWTH_FROM_ZERO = Math.E;
 
+  // A threshold is far from the written one beyond this growth, or this share of the range left.
+  private static final double FAR_GROWTH = 5;
+  private static final double FAR_SHARE_OF_RANGE = 0.6;
+
   /** The written threshold as a signed value. */
   public double signedThreshold() {
     return limit.sign() * limit.value();
@@ -67,6 +71,13 @@ public record ValueScale(RuleLimit limit, double usual, double ceiling, boolean 
     BigDecimal doubled =
         BigDecimal.valueOf(RoundNumbers.within(2 * low, 2 * high)).stripTrailingZeros();
     return doubled.scale() < plain.scale() ? doubled.divide(BigDecimal.valueOf(2)) : plain;
+  }
+
+  /** Whether another threshold gives up most of the values for which the rule fires. */
+  boolean isFar(double threshold) {
+    double written = signedThreshold();
+    return growthTo(threshold) > FAR_GROWTH
+        || limit.sign() * threshold - written > FAR_SHARE_OF_RANGE * (ceiling - written);
   }
 
   /** How many times further from the usual value another threshold is than the written one. */

@@ -2,7 +2,7 @@ package dev.skew.history.episode;
 
 import dev.skew.history.backtest.RuleResult;
 import dev.skew.judge.evidence.Episode;
-import dev.skew.judge.statistics.RoundNumbers;
+import dev.skew.judge.rule.ValueUnit;
 import dev.skew.kernel.text.Listing;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeText;
@@ -49,7 +49,7 @@ final class GroupText {
   }
 
   /** For example, {@code 14 episodes on host="ci", for 1h10m, up to 99}. */
-  static String of(EpisodeGroup group, RuleResult result, int sign) {
+  static String of(EpisodeGroup group, RuleResult result, int sign, ValueUnit unit) {
     List<String> parts = new ArrayList<>();
     parts.add(Sentences.count(group.episodes().size(), "episode") + " " + placeOf(group, result));
     LongSummaryStatistics millis = group.durations();
@@ -58,7 +58,7 @@ final class GroupText {
     parts.add("for " + (shortest.equals(longest) ? longest : shortest + " to " + longest));
     double peak = group.peaks().getMax();
     if (Double.isFinite(peak)) {
-      parts.add((sign > 0 ? "up to " : "down to ") + RoundNumbers.text(sign * peak + 0.0, 3));
+      parts.add((sign > 0 ? "up to " : "down to ") + unit.text(sign * peak + 0.0, 3));
     }
     return parts.stream().map(String::strip).collect(Collectors.joining(", "));
   }

@@ -49,7 +49,7 @@ record IncidentLinks(List<Episode> listed, ScopeLabels scope) {
     return isEarlier && (endsWith(range, incident.range()) || peaksIn(episode, incident.window()));
   }
 
-  private static boolean endsWith(TimeRange episode, TimeRange incident) {
+  static boolean endsWith(TimeRange episode, TimeRange incident) {
     return episode.toMillis()
         <= incident.toMillis() + Math.max(AFTERMATH_MILLIS, incident.millis());
   }

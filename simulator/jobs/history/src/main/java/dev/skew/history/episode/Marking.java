@@ -101,7 +101,13 @@ public final class Marking {
     List<MarkedEpisode> marked =
         new RuleMarking(rule, limit.map(RuleLimit::sign).orElse(1), scope, groups, grouping)
             .marks();
-    return new RuleMarks(result, scope, incidents, marked, grouping);
+    IncidentLinks links = new IncidentLinks(backtest.history().incidents().harmful(), scope);
+    return new RuleMarks(
+        result,
+        scope,
+        incidents,
+        StandingAlerts.corrected(marked, backtest.history(), links),
+        grouping);
   }
 
   private boolean isInMaintenance(RuleEpisode episode, ScopeLabels scope) {

@@ -92,7 +92,7 @@ public final class Questions {
     }
     return new Question(
         result.rule(),
-        GroupText.of(group, result, sign)
+        GroupText.of(group, result, sign, backtest.unitOf(result.rule()))
             + GroupText.tier(withTier(Labels.EMPTY))
             + GroupText.during(incidents),
         times,

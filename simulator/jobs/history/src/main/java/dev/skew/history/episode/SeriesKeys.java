@@ -23,7 +23,7 @@ public final class SeriesKeys {
   }
 
   /** Whether two keys can be of one series, if a join has added labels to one of them. */
-  static boolean agree(Labels one, Labels other) {
+  public static boolean agree(Labels one, Labels other) {
     return one.names().stream()
         .allMatch(name -> !other.has(name) || other.get(name).equals(one.get(name)));
   }

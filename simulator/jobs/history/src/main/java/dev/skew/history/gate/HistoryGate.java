@@ -7,9 +7,13 @@ import dev.skew.judge.gate.Requirement;
 import dev.skew.judge.gate.Requirement.RequirementResult;
 import dev.skew.judge.score.Detection;
 import dev.skew.judge.score.Tally;
+import dev.skew.judge.verdict.Verdict;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.simulation.CheckResult;
+import dev.skew.rehearse.tune.rule.Severity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Checks requirements on the recorded history. */
@@ -26,6 +30,20 @@ public record HistoryGate(HistoryStudy study, Gate gate) {
           .forEach(results::add);
     }
     return results;
+  }
+
+  /** Fails if a rule fires nearly all the time, which few pages and a high recall can hide. */
+  public Optional<RequirementResult> checkConstantAlerts() {
+    List<String> reasons =
+        study.rules().stream()
+            .filter(each -> each.verdict().kind() == Verdict.Kind.ALWAYS_FIRES)
+            .map(each -> each.result().rule())
+            .filter(each -> Severity.of(each) != Severity.INFO)
+            .map(each -> each.name() + ": it always fires on the history")
+            .toList();
+    CheckResult result = CheckResult.fails(Sentences.count(reasons.size(), "rule"));
+    return Optional.of(new RequirementResult(Gate.NONE_CONSTANT, result, reasons))
+        .filter(each -> !reasons.isEmpty());
   }
 
   private RequirementResult withFault(Requirement requirement, Overlay overlay) {

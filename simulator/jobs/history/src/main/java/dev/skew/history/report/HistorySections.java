@@ -254,7 +254,7 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
     List<AdditionalRule> offered =
         rules.stream().flatMap(each -> each.history().additional().stream()).toList();
     String advice =
-        "A comparison with the recent level catches incidents that a fixed limit does not tell from noise. --write does not add these rules:";
+        "Each of these catches incidents that no setting of your own rule catches. --write does not add these rules:";
     return Section.of("Rules to consider adding", Paragraph.onlyIf(!offered.isEmpty(), advice))
         .then(new Code("yaml", offered.stream().flatMap(HistorySections::yaml).toList()))
         .counting(offered, "rule");

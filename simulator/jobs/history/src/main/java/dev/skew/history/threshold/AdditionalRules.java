@@ -13,7 +13,6 @@ import dev.skew.observe.time.TimeRange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -85,7 +84,12 @@ record AdditionalRules(RuleContext context, RuleValues values) {
 
   private Prominence prominence(Baseline baseline, List<Episode> incidents, int sign) {
     Stream<Track> tracks = values.recorded().tracks(Optional.empty()).map(baseline::relative);
-    return new Prominence(context, incidents, tracks, sign, Double.POSITIVE_INFINITY);
+    return new Prominence(
+        context,
+        incidents,
+        Episode::range,
+        tracks,
+        new Prominence.Reading(sign, Double.POSITIVE_INFINITY, context.rule().forMillis()));
   }
 
   private AdditionalRule evaluate(Found found) {
@@ -100,17 +104,9 @@ record AdditionalRules(RuleContext context, RuleValues values) {
     Rule.Alerting rule = context.rule();
     Rule.Alerting variant = context.variant(context.backtest().parse(condition), rule.forMillis());
     RuleResult result = context.backtest().evaluate(rule, variant);
-    Rule.Alerting named =
-        new Rule.Alerting(
-            rule.name() + "Unusual",
-            variant.expression(),
-            rule.forMillis(),
-            rule.keepFiringForMillis(),
-            rule.labels(),
-            Map.of(),
-            Map.of());
-    return new AdditionalRule(
-        named,
+    return AdditionalRule.named(
+        rule.name() + "Unusual",
+        variant,
         context.scoring(standOuts.incidents()).score(result.firings()).whole(),
         caveats(found.baseline));
   }

@@ -57,6 +57,9 @@ record Caveats(RuleContext context, NoiseEdits edits) {
                   100 * (1 - Forecasts.MILDER),
                   Listing.of(missed.stream().map(MarkedEpisode::description).toList(), MAX_NAMES)));
     }
+    if (missed.isEmpty()) {
+      squeeze(edit).ifPresent(caveats::add);
+    }
     coincidences(trial).ifPresent(caveats::add);
     int wanted = context.marks().wanted().size();
     caveats.addAll(
@@ -64,6 +67,31 @@ record Caveats(RuleContext context, NoiseEdits edits) {
             ? List.of(withoutRealEpisode(edit))
             : restsOn(wanted, "real episode").stream().toList());
     return caveats;
+  }
+
+  String ofWithheld(Edit edit) {
+    return "%s with 'for: %s' would end its noise, but without a real episode so large a move is only an option; the value may not tell noise from trouble"
+        .formatted(edit.label(context.rule()), Durations.format(edit.forMillis()));
+  }
+
+  /**
+   * A threshold that is nearer to the real episodes than to the old one leaves them little room.
+   */
+  private Optional<String> squeeze(Edit edit) {
+    if (edit.limit().isEmpty() || context.marks().wanted().isEmpty()) {
+      return Optional.empty();
+    }
+    RuleLimit limit = RuleLimit.in(context.rule().expression()).orElseThrow();
+    double weakest =
+        context.marks().wanted().stream()
+            .mapToDouble(each -> each.episode().peak())
+            .min()
+            .orElseThrow();
+    double moved = edit.limit().getAsDouble();
+    return Optional.of(
+            "a problem that stays between %s and %s goes unnoticed"
+                .formatted(context.valueText(limit.value()), context.valueText(moved)))
+        .filter(text -> 2 * limit.sign() * moved > weakest + limit.sign() * limit.value());
   }
 
   private String costOf(Edit.Minimum minimum) {

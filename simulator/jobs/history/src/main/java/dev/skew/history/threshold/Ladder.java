@@ -1,6 +1,7 @@
 package dev.skew.history.threshold;
 
 import dev.skew.history.edit.Edit;
+import dev.skew.history.edit.RecoveryThreshold;
 import dev.skew.judge.rule.RuleLimit;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -59,8 +60,10 @@ record Ladder(
           profile);
     }
     RuleLimit limit = values.limit().get();
+    // A recovery threshold only prolongs an alert, which the estimates leave out.
+    boolean isPlain = limit.decidesAlone() || RecoveryThreshold.of(context.rule()).isPresent();
     Set<Double> thresholds =
-        ThresholdSteps.of(profile, limit.isUpper(), limit.decidesAlone() ? STEPS : EVALUATED_STEPS);
+        ThresholdSteps.of(profile, limit.isUpper(), isPlain ? STEPS : EVALUATED_STEPS);
     // The value could never pass these, such as a ratio above 1.
     thresholds.removeIf(each -> limit.sign() * each >= values.ceiling(limit));
     thresholds.add(limit.value());
@@ -71,10 +74,10 @@ record Ladder(
       rungs.add(
           new Rung(
               each,
-              limit.decidesAlone() ? cutOf(each, limit) : rungs.size(),
+              isPlain ? cutOf(each, limit) : rungs.size(),
               base.withLimit(each).expressionOf(context.rule())));
     }
-    if (limit.decidesAlone()) {
+    if (isPlain) {
       return new Ladder(exclusion, values.recorded(), limit.sign(), rungs, profile);
     }
     // The result does not follow from one value, as in a rule with several windows.

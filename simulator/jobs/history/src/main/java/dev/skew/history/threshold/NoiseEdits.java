@@ -20,15 +20,40 @@ final class NoiseEdits {
   private final RuleContext context;
   private final Forecasts forecasts;
   private final List<MarkedEpisode> noise;
+  private final Unmasking unmasking;
 
-  NoiseEdits(RuleContext context, Optional<ValueScale> scale) {
+  NoiseEdits(RuleContext context, RuleValues values, Optional<ValueScale> scale) {
+    this.unmasking = new Unmasking(context, values, scale);
     this.context = context;
     this.forecasts = new Forecasts(context.backtest(), context.result(), scale);
     this.noise = context.marks().with(Mark.NOISE);
   }
 
-  /** The edits that the episodes of a period support, the best first. */
+  /**
+   * The edits that the episodes of a period support, the best first. Without a real episode,
+   * nothing shows what a large move would cost.
+   */
   List<Edit> chosenIn(TimeRange period, double stretch) {
+    return Stream.concat(unmasking.in(period).stream(), loosenedIn(period, stretch).stream())
+        .filter(each -> !isUnfounded(each))
+        .toList();
+  }
+
+  /** Whether an edit ends a constant alert, of which no forecast knows how much is noise. */
+  boolean isUnmasking(Edit edit, TimeRange period) {
+    return unmasking.in(period).filter(edit::equals).isPresent();
+  }
+
+  /** The best edit, if it is too large to be written. */
+  Optional<Edit> withheld() {
+    return loosenedIn(context.periods().whole(), 1).stream().findFirst().filter(this::isUnfounded);
+  }
+
+  private boolean isUnfounded(Edit edit) {
+    return context.marks().wanted().isEmpty() && forecasts.isLarge(edit);
+  }
+
+  private List<Edit> loosenedIn(TimeRange period, double stretch) {
     double allowed =
         context.allowedPages()
             * (double) period.millis()

@@ -38,8 +38,15 @@ final class Peers {
    * it. Only a tier covers an incident whose scope names the rule.
    */
   boolean cover(Episode incident, Rule.Alerting rule) {
+    return coverBefore(incident, rule, Long.MAX_VALUE);
+  }
+
+  /** Whether another rule covers an incident, and does so before some time. */
+  boolean coverBefore(Episode incident, Rule.Alerting rule, long beforeMillis) {
     return quiet.stream()
-        .filter(each -> !each.rule().equals(rule) && each.tally().hasCaught(incident))
+        .filter(each -> !each.rule().equals(rule))
+        .filter(
+            each -> each.tally().firstAlertMillis(incident).orElse(Long.MAX_VALUE) < beforeMillis)
         .map(QuietRule::rule)
         .anyMatch(
             other ->

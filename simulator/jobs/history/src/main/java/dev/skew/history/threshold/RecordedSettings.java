@@ -6,6 +6,7 @@ import dev.skew.history.episode.Mark;
 import dev.skew.history.episode.MarkedEpisode;
 import dev.skew.history.overlay.Overlays;
 import dev.skew.history.overlay.RuleResponse;
+import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.score.Scorecard;
 import dev.skew.judge.score.Tally;
 import dev.skew.judge.setting.Candidate;
@@ -59,8 +60,8 @@ final class RecordedSettings implements SettingSource<RecordedSettings.Change> {
 
     @Override
     public Effect estimate() {
-      if (goal == Goal.TIGHTEN) {
-        return new Effect(true, true, 0, new RecordedSupport(1, 0));
+      if (goal == Goal.TIGHTEN || edits.isUnmasking(edit, period)) {
+        return new Effect(true, true, 0, new RecordedSupport(1, 1));
       }
       Forecast forecast = edits.forecast(edit);
       boolean isHeldOut = !period.equals(context.periods().whole());
@@ -94,7 +95,8 @@ final class RecordedSettings implements SettingSource<RecordedSettings.Change> {
           Math.max(trial.lost().size(), before.caughtBeyond(after).size())
               + (missesEveryOutage(trial) ? 1 : 0),
           new RecordedSupport(
-              after.caughtBeyond(before).size(), before.noisePages() - after.noisePages()));
+              after.caughtBeyond(before).size() + caughtSooner(after),
+              before.noisePages() - after.noisePages()));
     }
 
     @Override
@@ -109,7 +111,7 @@ final class RecordedSettings implements SettingSource<RecordedSettings.Change> {
       if (goal == Goal.TIGHTEN) {
         return tightening.in(whole).stream()
             .flatMap(each -> each.incidents().stream())
-            .allMatch(trial().card().whole()::hasCaught);
+            .allMatch(each -> isGained(each, trial().card().whole()));
       }
       // The later period can bring the first real episode, or noise that comes nearer.
       return isFallback
@@ -131,6 +133,16 @@ final class RecordedSettings implements SettingSource<RecordedSettings.Change> {
     this.overlays = overlays;
     this.hasTiers = hasTiers;
     this.before = trials.current().card().whole();
+  }
+
+  private int caughtSooner(Tally after) {
+    return (int) before.catches().stream().filter(each -> isGained(each.incident(), after)).count();
+  }
+
+  /** Whether another version catches an incident that the rule misses, or catches it far sooner. */
+  private boolean isGained(Episode incident, Tally after) {
+    return after.firstAlertMillis(incident).orElse(Long.MAX_VALUE)
+        <= before.firstAlertMillis(incident).orElse(Long.MAX_VALUE) - Lapses.SOONER_MILLIS;
   }
 
   private boolean hasWantedEpisode() {

@@ -7,13 +7,17 @@ import dev.skew.history.backtest.RuleResult;
 import dev.skew.history.episode.RuleMarks;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.evidence.ScopeLabels;
+import dev.skew.judge.rule.RuleLimit;
 import dev.skew.judge.score.Scorecard;
 import dev.skew.judge.score.Tally;
+import dev.skew.observe.alert.Firing;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.promql.BinaryOperator;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.time.TimeRanges;
 import dev.skew.runs.job.JobObserver;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** One rule with its history and its marked episodes, and the terms on which it is studied. */
 record RuleContext(
@@ -57,6 +61,32 @@ record RuleContext(
   /** The result of the rule as it is. */
   Scorecard writtenCard() {
     return scoring(List.of()).score(result.firings());
+  }
+
+  /** When the rule first fired on a series that an incident concerns; empty if it was silent. */
+  OptionalLong firstAlertMillis(Episode incident) {
+    ScopeLabels scope = scopeLabels();
+    return result.firings().stream()
+        .filter(each -> each.range().millisWithin(incident.window()) > 0)
+        .filter(each -> incident.concerns(scope.complete(each.labels())))
+        .mapToLong(Firing::fromMillis)
+        .min();
+  }
+
+  /** Whether a further condition can keep the rule silent although its threshold is passed. */
+  boolean isGuarded() {
+    return RuleLimit.in(rule().expression()).isPresent() && isGuarded(rule().expression());
+  }
+
+  private static boolean isGuarded(Expr expression) {
+    return expression.withoutParens() instanceof Expr.Binary binary
+        && binary.operator().isSet()
+        && (binary.operator() != BinaryOperator.OR || isGuarded(binary.left()));
+  }
+
+  /** A value of the rule, with its unit. */
+  String valueText(double value) {
+    return backtest().unitOf(rule()).text(value, 3);
   }
 
   Rule.Alerting variant(Expr expression, long forMillis) {

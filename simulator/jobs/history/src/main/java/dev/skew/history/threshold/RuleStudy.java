@@ -2,6 +2,7 @@ package dev.skew.history.threshold;
 
 import dev.skew.history.overlay.Overlays;
 import dev.skew.history.overlay.RuleResponse;
+import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.score.Scorecard;
 import dev.skew.judge.score.Tally;
 import dev.skew.judge.setting.Decision;
@@ -17,6 +18,7 @@ import dev.skew.rehearse.tune.rule.Candidates.RuleVariant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Judges one rule that has data in the history, and searches for a better setting. */
@@ -25,7 +27,7 @@ final class RuleStudy {
   private final RuleContext context;
   private final RuleValues values;
   private final Peers peers;
-  private final Tightening tightening;
+  private final MissedIncidents misses;
   private final Trials trials;
   private final WrittenRule written;
 
@@ -33,12 +35,10 @@ final class RuleStudy {
     this.context = context;
     this.values = values;
     this.peers = peers;
-    this.tightening = new Tightening(context, values);
-    Optional<Tightening.Gain> gain = tightening.in(context.periods().whole());
-    Scoring scoring = context.scoring(gain.map(Tightening.Gain::incidents).orElse(List.of()));
+    this.misses = new MissedIncidents(context, values, peers);
+    Scoring scoring = misses.scoring();
     this.trials = new Trials(context, scoring);
-    this.written =
-        new WrittenRule(context, values, peers, card().whole(), scoring.expected(), gain);
+    this.written = new WrittenRule(context, peers, card().whole(), scoring.expected(), misses);
   }
 
   Scorecard card() {
@@ -51,12 +51,13 @@ final class RuleStudy {
 
   RuleHistory.SearchResult search(Overlays overlays) {
     Rule.Alerting rule = context.rule();
-    NoiseEdits edits = new NoiseEdits(context, values.scale(peers.nextTierOf(rule)));
+    NoiseEdits edits = new NoiseEdits(context, values, values.scale(peers.nextTierOf(rule)));
     RecordedSettings settings =
-        new RecordedSettings(context, edits, tightening, trials, overlays, peers.haveTierOf(rule));
+        new RecordedSettings(
+            context, edits, misses.tightening(), trials, overlays, peers.haveTierOf(rule));
     List<Trial> proposed = new ArrayList<>();
     List<Proposal<Tally>> proposals = new ArrayList<>();
-    if (settings.isNoisy() || !written.unnoticed().isEmpty()) {
+    if (settings.isNoisy() || written.needsTightening()) {
       Decision<RecordedSettings.Change> decision = SettingSearch.run(settings);
       decision.accepted().forEach(each -> proposed.add(each.trial()));
       proposed.forEach(
@@ -68,7 +69,7 @@ final class RuleStudy {
         values.usual(),
         table,
         proposals,
-        notes(proposed),
+        notes(proposed, edits),
         additionalRule(proposed),
         illustrations(proposed, overlays));
   }
@@ -101,8 +102,11 @@ final class RuleStudy {
     }
     Tally best = (proposed.isEmpty() ? trials.current() : proposed.get(0)).card().whole();
     boolean isQuiet = best.isWithin(context.policy().pagesPerWeek());
-    return new AdditionalRules(context, values)
-        .beyond(each -> (isQuiet && best.hasCaught(each)) || peers.cover(each, context.rule()));
+    Predicate<Episode> isCovered =
+        each -> (isQuiet && best.hasCaught(each)) || peers.cover(each, context.rule());
+    return misses
+        .unguardedRuleFor(isCovered.negate())
+        .or(() -> new AdditionalRules(context, values).beyond(isCovered));
   }
 
   private List<RuleHistory.Illustration> illustrations(List<Trial> proposed, Overlays overlays) {
@@ -119,10 +123,13 @@ final class RuleStudy {
     return all;
   }
 
-  private List<String> notes(List<Trial> proposed) {
+  private List<String> notes(List<Trial> proposed, NoiseEdits edits) {
     List<String> notes = new ArrayList<>();
+    if (proposed.isEmpty()) {
+      edits.withheld().ifPresent(each -> notes.add(new Caveats(context, edits).ofWithheld(each)));
+    }
     if (proposed.stream().anyMatch(each -> each.edit().limit().isPresent())) {
-      values.profile().levelShift().ifPresent(notes::add);
+      values.profile().levelShift(context::valueText).ifPresent(notes::add);
     }
     long step = values.recorded().stepMillis();
     if (step > RecordedValues.finestStepMillis(context.result().group())) {

@@ -1,5 +1,6 @@
 package dev.skew.history.threshold;
 
+import dev.skew.history.edit.ValueScale;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.setting.Margin;
 import dev.skew.observe.time.TimeRange;
@@ -22,6 +23,17 @@ record StandOuts(List<Episode> incidents, double usual, double background, doubl
   /** How many times further from the usual value than anything else several incidents must go. */
   private static final double REPEATED = 1.5;
 
+  /** The factor that is enough if the scope of an incident, or the threshold, confirms it. */
+  static final double DISTINCT = 2;
+
+  /** The least factor between the rise of normal peaks and that of a threshold or an incident. */
+  private static final double NARROW = 1.25;
+
+  /** A rise by this factor shows that a distant threshold is on another scale than the value. */
+  private static final double OTHER_SCALE = 10;
+
+  private static final double MIN_HEADROOM_ON_OTHER_SCALE = 0.05;
+
   /** A single incident must also use up this share of the distance to the rule's threshold. */
   private static final double MIN_HEADROOM_USED = 0.25;
 
@@ -39,7 +51,15 @@ record StandOuts(List<Episode> incidents, double usual, double background, doubl
    * @param magnitude the magnitude of the rule's usual value
    * @param headroom the distance from there to the rule's threshold
    */
-  record Yardstick(double usual, double magnitude, double headroom) {}
+  record Yardstick(double usual, double magnitude, double headroom) {
+
+    static Yardstick of(ValueScale scale) {
+      return new Yardstick(
+          scale.usual(),
+          Math.abs(scale.usual()),
+          Math.max(0, scale.signedThreshold() - scale.usual()));
+    }
+  }
 
   /**
    * Finds the most incidents that stand out in a period.
@@ -79,8 +99,35 @@ record StandOuts(List<Episode> incidents, double usual, double background, doubl
         all.stream().filter(each -> movement.applyAsDouble(each) > repeated).count() > 1;
     double needed = isRepeated ? Math.min(single, repeated) : single;
     return all.stream()
-        .filter(each -> movement.applyAsDouble(each) > (each.namesAlerts() ? spread : needed))
+        .filter(
+            each ->
+                movement.applyAsDouble(each)
+                    > Math.min(needed, neededWithEvidence(each, prominence, yardstick, spread)))
         .toList();
+  }
+
+  /**
+   * The movement that is enough in an incident whose scope selects the series, or in which the
+   * value went most of the way from its normal peaks to the rule's own threshold.
+   */
+  private static double neededWithEvidence(
+      Episode incident, Prominence prominence, Yardstick yardstick, double spread) {
+    if (incident.namesAlerts()) {
+      return spread;
+    }
+    if (Double.isInfinite(prominence.reading().cut())) {
+      return Double.POSITIVE_INFINITY;
+    }
+    double halfway = (spread + yardstick.headroom) / 2;
+    if (incident.scope().isEmpty()) {
+      return Math.max(DISTINCT * spread, halfway);
+    }
+    double scale = Math.max(spread, yardstick.magnitude);
+    double onOtherScale =
+        scale == 0
+            ? Double.POSITIVE_INFINITY
+            : Math.max(OTHER_SCALE * scale, MIN_HEADROOM_ON_OTHER_SCALE * yardstick.headroom);
+    return Math.min(onOtherScale, Math.max(NARROW * spread, halfway));
   }
 
   /**
@@ -89,6 +136,13 @@ record StandOuts(List<Episode> incidents, double usual, double background, doubl
   double gap() {
     double wanted =
         Math.max(Margin.USUAL.beyond(background - usual), SHARE_OF_WEAKEST * (weakest - usual));
+    return Math.min(usual + wanted, highestThreshold()) - background;
+  }
+
+  /** The smallest gap that a somewhat higher peak does not close. */
+  double leastGap() {
+    double wanted =
+        Math.max(NARROW * (background - usual), SHARE_OF_WEAKEST / 2 * (weakest - usual));
     return Math.min(usual + wanted, highestThreshold()) - background;
   }
 

@@ -1,11 +1,11 @@
 package dev.skew.history.threshold;
 
-import dev.skew.judge.statistics.RoundNumbers;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoubleFunction;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +132,7 @@ final class ValueProfile {
   }
 
   /** A note, if the usual value of either period was unusual in the other. */
-  Optional<String> levelShift() {
+  Optional<String> levelShift(DoubleFunction<String> text) {
     double before = earlier().quantile(0.5);
     double after = later.quantile(0.5);
     boolean coversDays =
@@ -143,7 +143,7 @@ final class ValueProfile {
     return coversDays && isLarge && (earlier().isUnusual(after) || later.isUnusual(before))
         ? Optional.of(
             "its usual value shifted from %s to %s in the later period, so a fixed threshold may not last"
-                .formatted(RoundNumbers.text(before, 3), RoundNumbers.text(after, 3)))
+                .formatted(text.apply(before), text.apply(after)))
         : Optional.empty();
   }
 

@@ -3,9 +3,9 @@ package dev.skew.history.threshold;
 import dev.skew.history.episode.Mark;
 import dev.skew.history.episode.MarkedEpisode;
 import dev.skew.history.episode.RuleMarks;
+import dev.skew.history.episode.StandingAlerts;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.score.Tally;
-import dev.skew.judge.statistics.RoundNumbers;
 import dev.skew.judge.verdict.Behavior;
 import dev.skew.judge.verdict.Observation;
 import dev.skew.judge.verdict.Verdict.Detected;
@@ -19,18 +19,9 @@ import java.util.Optional;
  * Observes what a rule that has data in the history did, as it is written.
  *
  * @param tally the tally, with the incidents that it should have caught
- * @param gain what a tighter setting would catch
  */
 record WrittenRule(
-    RuleContext context,
-    RuleValues values,
-    Peers peers,
-    Tally tally,
-    List<Episode> expected,
-    Optional<Tightening.Gain> gain) {
-
-  /** A rule that fires for more of the time cannot tell anyone of an incident. */
-  private static final double ALWAYS_SHARE = 0.9;
+    RuleContext context, Peers peers, Tally tally, List<Episode> expected, MissedIncidents misses) {
 
   List<Observation> observations() {
     List<Detected> detected =
@@ -50,7 +41,7 @@ record WrittenRule(
     }
     List<Observation> seen = new ArrayList<>();
     double share = unjustifiedShare();
-    if (share > ALWAYS_SHARE) {
+    if (share > StandingAlerts.ALWAYS_SHARE) {
       seen.add(
           Behavior.FIRES_WHEN_HEALTHY.seen(
               "it fires for %.0f %% of the history; %s".formatted(100 * share, summary)));
@@ -102,48 +93,32 @@ record WrittenRule(
   }
 
   private Observation inIncidents(String summary) {
-    if (!unnoticed().isEmpty()) {
-      return Behavior.MISSES_INCIDENT.seen(summary).withRemark(whyMissed(unnoticed()));
+    if (needsTightening()) {
+      List<String> reasons = new ArrayList<>();
+      if (!unnoticed().isEmpty()) {
+        reasons.add(misses.whyMissed(unnoticed()));
+      }
+      if (!misses.late().isEmpty()) {
+        reasons.add(misses.whyLate());
+      }
+      return Behavior.MISSES_INCIDENT.seen(summary).withRemark(String.join("; ", reasons));
     }
     return tally.caught() > 0 || !context.marks().wanted().isEmpty()
         ? Behavior.FIRES_FOR_FAULT.seen(summary)
-        : Behavior.NOT_CONCERNED.seen(summary).withRemark(whyNotConcerned());
+        : Behavior.NOT_CONCERNED.seen(summary).withRemark(misses.whyNotConcerned());
   }
 
-  private String whyNotConcerned() {
-    if (gain.isPresent()) {
-      return whyMissed(gain.get().incidents()) + ", which other rules catch";
-    }
-    return context.history().incidents().harmful().isEmpty()
-        ? "no incident is listed"
-        : "its value stands out in no listed incident that concerns it";
+  boolean needsTightening() {
+    return !unnoticed().isEmpty() || !misses.late().isEmpty();
   }
 
   /**
    * A rule is not stretched to cover incidents that other rules catch, unless their scope names it.
    */
-  List<Episode> unnoticed() {
-    TimeRanges firing = context.result().firingTimes();
+  private List<Episode> unnoticed() {
     return expected.stream()
-        .filter(each -> !tally.hasCaught(each) && firing.millisWithin(each.window()) == 0)
+        .filter(each -> !tally.hasCaught(each) && context.firstAlertMillis(each).isEmpty())
         .filter(each -> !peers.cover(each, context.rule()))
         .toList();
-  }
-
-  private String whyMissed(List<Episode> missed) {
-    String where =
-        missed.size() == 1 ? missed.get(0).description() : missed.size() + " missed incidents";
-    if (gain.filter(each -> each.incidents().containsAll(missed)).isEmpty()) {
-      return "it is silent in " + where + ", and its value does not stand out";
-    }
-    if (Double.isNaN(gain.get().reached())) {
-      return "its condition was true for less than its 'for' in " + where;
-    }
-    return "the value %s from about %s to %s in %s"
-        .formatted(
-            values.sign() > 0 ? "rose" : "fell",
-            RoundNumbers.text(values.usual(), 3),
-            RoundNumbers.text(gain.get().reached(), 3),
-            where);
   }
 }

@@ -4,8 +4,10 @@ import dev.skew.observe.alert.Firing;
 import dev.skew.observe.pager.Notification;
 import dev.skew.observe.telemetry.Labels;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The episodes that concern each alert of one rule. */
 public final class RuleEpisodes {
@@ -30,6 +32,19 @@ public final class RuleEpisodes {
   public Episodes of(Labels alert) {
     return byAlert.computeIfAbsent(
         alert, each -> all.concerning(labels.complete(each)).with(marks.apply(each).justified()));
+  }
+
+  /** The same episodes, with further times at which each alert is right to fire. */
+  public RuleEpisodes alsoJustified(Function<Labels, List<AlertMarks.Justified>> further) {
+    return new RuleEpisodes(
+        all,
+        labels,
+        alert -> {
+          AlertMarks own = marks.apply(alert);
+          return new AlertMarks(
+              Stream.concat(own.justified().stream(), further.apply(alert).stream()).toList(),
+              own.undecided());
+        });
   }
 
   /** Whether nobody has said if a firing was noise. */

@@ -23,6 +23,7 @@ public record Gate(
   public static final String ALL_CONFIRMED = "assumed bindings";
   public static final String ALL_WIRED = "assumed delivery";
   public static final String ALL_DELIVERED = "alert delivery";
+  public static final String NONE_CONSTANT = "constant alerts";
 
   public Gate {
     requirements = List.copyOf(requirements);

@@ -13,23 +13,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The part of an expression that counts the events behind a share or a quantile. */
-public record EventCount(Expr events) {
+/**
+ * The part of an expression that counts the events behind a share or a quantile.
+ *
+ * @param ignored the labels that recording rules add to the alert's series, but not to this part
+ */
+public record EventCount(Expr events, List<String> ignored) {
 
   private static final String BUCKET = "le";
+
+  private EventCount(Expr events) {
+    this(events, List.of());
+  }
+
+  public EventCount ignoring(List<String> labels) {
+    return new EventCount(events, labels);
+  }
 
   /** The divisor of the first share of events. */
   public static Optional<EventCount> ofWhole(Expr expression) {
     return firstShare(expression).map(each -> new EventCount(each.right()));
   }
 
-  /** The dividend of that share, if it is the share that grows in a failure. */
-  public static Optional<EventCount> ofPart(RuleLimit limit) {
+  /** The dividend of that share, unless the share is subtracted from something. */
+  public static Optional<EventCount> ofPart(Expr expression) {
     boolean isComplement =
-        ExprTrees.walk(limit.measured(), Binary.class)
+        ExprTrees.walk(expression, Binary.class)
             .anyMatch(each -> each.operator() == BinaryOperator.SUBTRACT);
-    return firstShare(limit.measured())
-        .filter(each -> limit.isUpper() && !isComplement)
+    return firstShare(expression)
+        .filter(each -> !isComplement)
         .map(each -> withoutFactor(each.left()))
         .filter(each -> rangeMillis(each) > 0)
         .map(EventCount::new);
@@ -95,7 +107,8 @@ public record EventCount(Expr events) {
               minimum, BinaryOperator.DIVIDE, new NumberLiteral(eventsPerUnit(), events.span()));
     }
     return ExprEdits.binary(
-        alert, BinaryOperator.AND, ExprEdits.binary(events, BinaryOperator.GREATER, minimum));
+            alert, BinaryOperator.AND, ExprEdits.binary(events, BinaryOperator.GREATER, minimum))
+        .withMatching(new Expr.Matching(false, ignored, Expr.Matching.Many.NONE, List.of()));
   }
 
   private boolean calls(String function) {

@@ -105,6 +105,11 @@ public final class RuleLimit {
     return threshold.measured();
   }
 
+  /** The comparison alone, without any guards. */
+  public Expr comparison() {
+    return multiple.map(Multiple::comparison).orElse(threshold.comparison());
+  }
+
   /** The same values, at the times when any guards let them through. */
   public Expr guardedValues() {
     return !decidesAlone() || isUnguarded()

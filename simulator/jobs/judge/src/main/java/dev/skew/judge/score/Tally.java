@@ -7,6 +7,7 @@ import dev.skew.rehearse.meter.Sentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 
 /**
  * What alerts achieved in a period.
@@ -42,6 +43,14 @@ public record Tally(
 
   public boolean hasCaught(Episode incident) {
     return catches.stream().anyMatch(each -> each.incident().equals(incident));
+  }
+
+  /** Returns empty if the incident is not caught. */
+  public OptionalLong firstAlertMillis(Episode incident) {
+    return catches.stream()
+        .filter(each -> each.incident().equals(incident))
+        .mapToLong(Catch::atMillis)
+        .findFirst();
   }
 
   /** The incidents that are caught here, but not in another tally. */

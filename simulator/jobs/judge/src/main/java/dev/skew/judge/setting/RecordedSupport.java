@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * What a history shows in favor of a setting.
  *
- * @param gained the incidents that only the new setting catches
+ * @param gained the incidents that only the new setting catches, or that it catches far sooner
  * @param silenced the episodes of noise in which it does not fire
  */
 public record RecordedSupport(int gained, int silenced) implements Support {

@@ -59,18 +59,13 @@ class RuleLimitTest {
     assertThat(
             Stream.of(
                 EventCount.ofWhole(share).orElseThrow().requireMoreThan(20, parse("a")),
-                EventCount.ofPart(RuleLimit.in(share).orElseThrow())
-                    .orElseThrow()
-                    .requireMoreThan(3, parse("a")),
+                EventCount.ofPart(share).orElseThrow().requireMoreThan(3, parse("a")),
                 EventCount.ofQuantile(quantile).orElseThrow().requireMoreThan(20, parse("a"))))
         .map(PromqlEngine::format)
         .containsExactly(
             "a and sum(rate(all[5m])) > 20 / 300",
             "a and sum(rate(bad[5m])) > 3 / 300",
             "a and sum by (job) (increase(t_bucket{le=\"+Inf\"}[1h])) > 20");
-    assertThat(
-            EventCount.ofPart(
-                RuleLimit.in(parse("1 - rate(ok[5m]) / rate(all[5m]) > 0.1")).orElseThrow()))
-        .isEmpty();
+    assertThat(EventCount.ofPart(parse("1 - rate(ok[5m]) / rate(all[5m]) > 0.1"))).isEmpty();
   }
 }

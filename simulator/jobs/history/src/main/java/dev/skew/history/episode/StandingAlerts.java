@@ -1,0 +1,88 @@
+package dev.skew.history.episode;
+
+import dev.skew.history.backtest.History;
+import dev.skew.judge.evidence.Episode;
+import dev.skew.observe.telemetry.Labels;
+import dev.skew.observe.time.TimeRange;
+import dev.skew.observe.time.TimeRanges;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Corrects the marks of an alert that fires nearly all the time. It overlaps every incident and
+ * warns of none, so at most its part within an incident is real.
+ */
+public final class StandingAlerts {
+
+  /** An alert that fires for more of the time cannot tell anyone of an incident. */
+  public static final double ALWAYS_SHARE = 0.9;
+
+  private StandingAlerts() {}
+
+  /** The series that fire for nearly all of the recorded time. */
+  public static Set<Labels> seriesOf(List<MarkedEpisode> all, History history) {
+    long spanMillis = history.recordedTimes().millis();
+    Map<Labels, Long> millis = new TreeMap<>();
+    for (MarkedEpisode each : all) {
+      millis.merge(each.episode().series(), each.episode().firingTimes().millis(), Long::sum);
+    }
+    millis.values().removeIf(each -> (double) each <= ALWAYS_SHARE * (double) spanMillis);
+    return millis.keySet();
+  }
+
+  static List<MarkedEpisode> corrected(
+      List<MarkedEpisode> all, History history, IncidentLinks links) {
+    Set<Labels> standing = seriesOf(all, history);
+    return all.stream()
+        .map(
+            each ->
+                standing.contains(each.episode().series())
+                        && each.source() != MarkedEpisode.Source.ANSWER
+                    ? corrected(each, links.overlapping(each.episode()))
+                    : each)
+        .toList();
+  }
+
+  private static MarkedEpisode corrected(MarkedEpisode marked, List<Episode> incidents) {
+    RuleEpisode episode = marked.episode();
+    TimeRanges listed = new TimeRanges(incidents.stream().map(Episode::window).toList());
+    boolean isMostlyListed = 2 * listed.millisWithin(episode.range()) > episode.range().millis();
+    if (isMostlyListed || incidents.stream().anyMatch(each -> worsensUntil(episode, each))) {
+      return marked;
+    }
+    double background =
+        TimeRanges.of(episode.activeTime()).minus(listed).list().stream()
+            .mapToDouble(each -> episode.shape().within(each).peak())
+            .max()
+            .orElse(Double.POSITIVE_INFINITY);
+    List<Episode> own =
+        incidents.stream()
+            .filter(
+                each ->
+                    each.namesAlerts() || episode.shape().within(each.window()).peak() > background)
+            .toList();
+    if (own.isEmpty()) {
+      return marked.mark().isWanted()
+          ? MarkedEpisode.of(episode, Mark.UNDECIDED, MarkedEpisode.Source.NONE)
+          : marked;
+    }
+    return new MarkedEpisode(
+        episode, Mark.REAL, MarkedEpisode.Source.INCIDENTS, own, /* beganAsUsual= */ true);
+  }
+
+  /** A long warning, as of a certificate, gets steadily worse and ends with its incident. */
+  private static boolean worsensUntil(RuleEpisode episode, Episode incident) {
+    long onset = episode.onsetMillis();
+    long start = incident.range().fromMillis();
+    long quarter = (start - onset) / 4;
+    if (quarter <= 0 || !IncidentLinks.endsWith(episode.range(), incident.range())) {
+      return false;
+    }
+    double atFirst = episode.shape().within(new TimeRange(onset, onset + quarter)).peak();
+    TimeRange atLast = new TimeRange(start - quarter, start);
+    return (double) episode.shape().firingAbove(atFirst, 0).millisWithin(atLast)
+        > ALWAYS_SHARE * (double) quarter;
+  }
+}
