@@ -27,7 +27,7 @@ public record ValueScale(RuleLimit limit, double usual, double ceiling, boolean 
 
   // The range of the gap in which a threshold may be moved to make it round.
   private static final double LEAST_OF_GAP = 0.75;
-  private static final double MOST_OF_GAP = 2;
+  private static final double MOST_OF_GAP = 1.99;
 
   /**
    * The growth if the written threshold and the usual value are both 0, so that no ratio exists.

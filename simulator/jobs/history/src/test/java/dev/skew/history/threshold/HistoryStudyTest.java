@@ -211,7 +211,8 @@ class HistoryStudyTest {
 
     RuleHistory rule = study("x > 80", m -> isIn(m % DAY, 120, 600) ? 96 : 30);
 
-    assertThat(proposed(rule).label()).isEqualTo("> 98");
+    assertThat(rule.options()).map(RuleOption::label).contains("> 98");
+    assertThat(rule.proposals()).isEmpty();
   }
 
   @Test
