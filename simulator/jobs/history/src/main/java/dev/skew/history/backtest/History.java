@@ -81,6 +81,11 @@ public record History(
         memory);
   }
 
+  public History lacking(MissingData data) {
+    return new History(
+        source, series, range, settings, gaps, incomplete, data, incidents, warnings, memory);
+  }
+
   /** The series that a selector finds in the range. */
   public List<Series> select(Expr.VectorSelector selector) {
     return series.select(selector.allMatchers(), range.fromMillis(), range.toMillis());

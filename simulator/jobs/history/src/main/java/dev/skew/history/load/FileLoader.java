@@ -70,6 +70,10 @@ final class FileLoader {
     return files.samples().toStore();
   }
 
+  List<Labels> histograms() {
+    return files.histograms();
+  }
+
   /** Whether a saved response was partial. */
   boolean isPartial() {
     return !files.partial().isEmpty();
@@ -94,8 +98,10 @@ final class FileLoader {
           "%s: several values for the same time, of which the first is used; if these are different series, give them different labels"
               .formatted(Listing.of(files.samples().disputed(), MAX_LISTED)));
     }
-    if (files.hasHistograms()) {
-      warnings.add(source.name() + ": native histograms are not supported and were ignored");
+    if (!histograms().isEmpty()) {
+      warnings.add(
+          source.name()
+              + ": native histograms are not supported, so no rule that reads one is tested");
     }
     if (isPartial()) {
       warnings.add(

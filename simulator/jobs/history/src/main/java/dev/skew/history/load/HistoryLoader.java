@@ -98,7 +98,7 @@ public final class HistoryLoader {
         settings,
         gaps.certain(),
         gaps.ambiguous().union(queries.incomplete()),
-        new MissingData(refused, partial),
+        new MissingData(refused, partial, queries.histograms()),
         Episodes.NONE,
         Stream.of(queries.warnings(), warnings, gaps.warnings(range))
             .flatMap(List::stream)

@@ -2,6 +2,7 @@ package dev.skew.history.load;
 
 import dev.skew.history.backtest.EvaluationSettings;
 import dev.skew.history.backtest.History;
+import dev.skew.history.backtest.MissingData;
 import dev.skew.history.backtest.ReadPlan;
 import dev.skew.monitoring.api.ServerSettings;
 import dev.skew.observe.alert.RuleGroup;
@@ -112,6 +113,7 @@ public record HistoryReader(
     }
     List<String> warnings = loader.warnings(request, new ReadPlan(groups, range, settings).reads());
     return History.ofDump(name, store, range, settings, context.memory())
+        .lacking(new MissingData(List.of(), List.of(), loader.histograms()))
         .withDoubts(warnings, loader.isPartial() ? TimeRanges.of(range) : TimeRanges.NONE)
         .with(request.incidentsAt(sampled.toMillis()));
   }

@@ -5,6 +5,7 @@ import dev.skew.monitoring.api.ApiResponse;
 import dev.skew.monitoring.api.PrometheusClient;
 import dev.skew.monitoring.api.QueryLimitException;
 import dev.skew.monitoring.api.QueryLimitException.Limit;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.ClosedRange;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.observe.time.TimeRanges;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -38,6 +40,7 @@ final class QuerySplitter {
   private final PrometheusClient client;
   private final DownloadCache cache;
   private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Labels> histograms = new TreeSet<>();
   private final Set<String> partial = new LinkedHashSet<>();
   private final Map<String, List<TimeRange>> incomplete = new LinkedHashMap<>();
   private final Map<String, Shards> shardsBySelector = new HashMap<>();
@@ -157,8 +160,13 @@ final class QuerySplitter {
       }
     }
     if (response.hasHistograms()) {
-      warnings.add(selector + " has native histograms, which are not supported and were ignored");
+      histograms.addAll(response.histograms());
+      warnings.add(selector + " has native histograms, so no rule that reads one is tested");
     }
+  }
+
+  List<Labels> histograms() {
+    return List.copyOf(histograms);
   }
 
   /** The server's own words for why responses were partial. */

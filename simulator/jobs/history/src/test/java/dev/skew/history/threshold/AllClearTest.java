@@ -8,11 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.history.PressHistory;
 import dev.skew.history.gate.HistoryGate;
+import dev.skew.history.load.HistoryInputs;
+import dev.skew.history.load.HistoryRequest;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.verdict.Verdict.Kind;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.rehearse.tune.rule.RuleSet;
+import dev.skew.runs.job.OptionStyle;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -228,6 +233,36 @@ class AllClearTest {
             .study("x > 80", "5m");
 
     assertThat(rule.verdict().kind()).isEqualTo(Kind.DETECTS);
+  }
+
+  @Test
+  void aRuleThatReadsANativeHistogramIsNotTested() throws BadFileException {
+    String dump =
+        """
+        {__name__="t", pod="a"} 1 1717372800000
+        {__name__="t", pod="a"} 1 1717372860000
+        {__name__="t", pod="b"} {count:9, sum:4, (0.5,1]:9} 1717372860000
+        """;
+    HistoryRequest request =
+        HistoryInputs.request(
+            HistoryInputs.file("dump.txt", dump),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            false,
+            OptionStyle.FIELDS);
+    RuleSet rules =
+        Studies.rules(
+            "alert: Mixed, expr: sum(t) > 5",
+            "alert: Gone, expr: 'absent(t{pod=\"b\"})'",
+            "alert: Plain, expr: 't{pod=\"a\"} > 5'");
+
+    assertThat(Studies.backtest(rules, request).results())
+        .map(each -> each.status() + " " + each.firings().size() + " " + each.reasons())
+        .containsExactly(
+            "NOT_TESTED 0 [t is a native histogram, which is not supported]",
+            "NOT_TESTED 0 [t is a native histogram, which is not supported]",
+            "DID_NOT_FIRE 0 []");
   }
 
   @Test

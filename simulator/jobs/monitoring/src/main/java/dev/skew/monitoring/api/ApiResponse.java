@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** A response of the Prometheus HTTP API. Samples are parsed as a stream to save memory. */
 public final class ApiResponse {
@@ -30,7 +31,7 @@ public final class ApiResponse {
   private final ObjectNode data = JSON.createObjectNode();
   private final Map<Labels, Samples> series = new LinkedHashMap<>();
   private final Set<String> warnings = new LinkedHashSet<>();
-  private boolean hasHistograms;
+  private final Set<Labels> histograms = new TreeSet<>();
 
   private ApiResponse() {}
 
@@ -99,7 +100,9 @@ public final class ApiResponse {
     for (JsonNode point : node.path("values")) {
       samples.add(Math.round(point.path(0).asDouble() * 1000), number(point.path(1).asText()));
     }
-    hasHistograms |= node.has("histograms");
+    if (node.has("histograms")) {
+      histograms.add(Labels.of(labels));
+    }
     series.put(Labels.of(labels), samples);
   }
 
@@ -131,7 +134,7 @@ public final class ApiResponse {
   public void add(ApiResponse other) {
     other.series.forEach((labels, samples) -> series.merge(labels, samples, ApiResponse::sum));
     warnings.addAll(other.warnings);
-    hasHistograms |= other.hasHistograms;
+    histograms.addAll(other.histograms);
   }
 
   private static Samples sum(Samples first, Samples second) {
@@ -179,7 +182,12 @@ public final class ApiResponse {
   }
 
   public boolean hasHistograms() {
-    return hasHistograms;
+    return !histograms.isEmpty();
+  }
+
+  /** The series with native histograms, whose samples were skipped. */
+  public List<Labels> histograms() {
+    return List.copyOf(histograms);
   }
 
   /** Adds the samples from a time on to a store. */

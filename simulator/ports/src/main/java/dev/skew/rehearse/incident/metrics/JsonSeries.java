@@ -15,6 +15,7 @@ import java.io.Reader;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.DoubleStream;
 
 /**
@@ -30,7 +31,7 @@ final class JsonSeries {
   private final Set<String> partial = new LinkedHashSet<>();
   private long pendingNumbers;
   private boolean hasSeries;
-  private boolean hasHistograms;
+  private final Set<Labels> histograms = new TreeSet<>();
 
   /** The fields of an object that may be a series. They can come in any order. */
   private static final class Fields {
@@ -38,6 +39,7 @@ final class JsonSeries {
     private final DoubleStream.Builder values = DoubleStream.builder();
     private Labels labels = Labels.EMPTY;
     private boolean hasSamples;
+    private boolean hasHistograms;
     private boolean isInstant;
   }
 
@@ -67,9 +69,9 @@ final class JsonSeries {
     return List.copyOf(partial);
   }
 
-  /** Whether native histograms were skipped. */
-  boolean hasHistograms() {
-    return hasHistograms;
+  /** The series with native histograms, whose samples were skipped. */
+  List<Labels> histograms() {
+    return List.copyOf(histograms);
   }
 
   /** The heap of the samples that the target does not have yet. */
@@ -91,6 +93,9 @@ final class JsonSeries {
       if (fields.isInstant && !fields.labels.isEmpty()) {
         throw error(json, "an instant vector has no history; use query_range or a range selector");
       }
+      if (fields.hasHistograms) {
+        histograms.add(fields.labels);
+      }
       if (fields.hasSamples) {
         store(json, fields);
       }
@@ -107,7 +112,7 @@ final class JsonSeries {
         json.skipChildren();
       }
       case "histograms" -> {
-        hasHistograms = true;
+        fields.hasHistograms = true;
         json.skipChildren();
       }
       case "frames" ->

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.exposition.OpenMetricsException;
 import dev.skew.observe.exposition.OpenMetricsReader;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.SampleCollector;
 import dev.skew.observe.telemetry.TimeSeriesStore;
 import dev.skew.rehearse.incident.sheet.DecodedText;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -51,7 +53,7 @@ public final class MetricsFiles {
   private final Set<String> partial = new LinkedHashSet<>();
   private final TableReader tables;
   private final MemoryCheck memory;
-  private boolean hasHistograms;
+  private final Set<Labels> histograms = new TreeSet<>();
 
   public MetricsFiles(TableReader tables, MemoryCheck memory) {
     this.tables = tables;
@@ -98,9 +100,9 @@ public final class MetricsFiles {
     return List.copyOf(partial);
   }
 
-  /** Whether native histograms were skipped. */
-  public boolean hasHistograms() {
-    return hasHistograms;
+  /** The series with native histograms, whose samples were skipped. */
+  public List<Labels> histograms() {
+    return List.copyOf(histograms);
   }
 
   private static byte[] peek(InputStream content, int length) throws IOException {
@@ -120,13 +122,13 @@ public final class MetricsFiles {
     JsonSeries json = new JsonSeries(file.name, samples);
     json.read(file.text(Long.MAX_VALUE, () -> checkMemory(json.pendingBytes(), 0)));
     partial.addAll(json.partial());
-    hasHistograms |= json.hasHistograms();
+    histograms.addAll(json.histograms());
   }
 
   private void readLines(Content file) throws IOException {
     SampleLines lines = new SampleLines(file.name, samples);
     lines.read(file.lines());
-    hasHistograms |= lines.hasHistograms();
+    histograms.addAll(lines.histograms());
   }
 
   private void checkMemory(long moreBytes, long moreChunkBytes) {

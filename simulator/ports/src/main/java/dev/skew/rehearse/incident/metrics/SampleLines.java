@@ -1,11 +1,15 @@
 package dev.skew.rehearse.incident.metrics;
 
 import dev.skew.observe.exposition.SeriesText;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.SampleCollector;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Reads lines with a series, a value and a time in milliseconds, as {@code promtool tsdb dump} and
@@ -21,7 +25,7 @@ final class SampleLines {
   private final SampleCollector target;
   private final Map<String, SampleCollector.Appender> series = new HashMap<>(); // never iterated
   private long number;
-  private boolean hasHistograms;
+  private final Set<Labels> histograms = new TreeSet<>();
 
   SampleLines(String file, SampleCollector target) {
     this.file = file;
@@ -37,16 +41,17 @@ final class SampleLines {
     }
   }
 
-  /** Whether native histograms were skipped. */
-  boolean hasHistograms() {
-    return hasHistograms;
+  /** The series with native histograms, whose samples were skipped. */
+  List<Labels> histograms() {
+    return List.copyOf(histograms);
   }
 
   private void readSample(String line) {
     int timeStart = startOfLastWord(line);
     String rest = line.substring(0, timeStart).stripTrailing();
     if (rest.endsWith("}") && rest.contains("} {count:")) {
-      hasHistograms = true;
+      String name = rest.substring(0, rest.lastIndexOf("} {count:") + 1);
+      histograms.add(SeriesText.parse(name).orElseThrow(this::invalidLine));
       return;
     }
     int valueStart = startOfLastWord(rest);
