@@ -39,6 +39,9 @@ class AuditCasesTest {
           config-in-workdir       | ''         | ''
           one-cause-many-errors   | NO         | no-such-value
           half-a-fix              | UNKNOWN    | short-window
+          no-such-metric          | NO NO      | not-exported not-exported
+          container-name          | UNKNOWN    | misspelled-label
+          collector-off-in-ansible | NO        | dropped-metric
           route-value             | YES        | unused-route misspelled-label
           dead-but-wired          | NO UNKNOWN | unreachable-threshold name-contradicts-selector
           wrong-fix               | NO         | own-partner

@@ -76,9 +76,10 @@ class CompleteFindingsTest {
 
   @Test
   void aProbeHasNoMetricOfTheApplicationThatItTests() {
-    assertThat(AuditCasesTest.audit("probe-is-no-scrape").alerts())
-        .map(AlertPath::isWired)
-        .containsExactly(Answer.UNKNOWN);
+    Outcome outcome = new Outcome(AuditCasesTest.audit("probe-is-no-scrape"));
+
+    assertThat(outcome.path("OrdersFailing").isWired()).isEqualTo(Answer.UNKNOWN);
+    assertThat(outcome.findings()).isEqualTo("note not-scraped");
   }
 
   @Test

@@ -69,7 +69,31 @@ final class MissingTargets {
           ? withoutTarget(request, scrapes.all(), Level.ERROR, List.of())
           : withoutProgram(best);
     }
-    return missedJob(best, doubts).orElseGet(() -> unknown(request));
+    return missedJob(best, doubts).or(() -> onlyProbed(best)).orElseGet(() -> unknown(request));
+  }
+
+  /** A probe that is named after an application is easily taken for its scrape. */
+  private Optional<Presence> onlyProbed(Sources best) {
+    MetricFamily family = best.request().family();
+    List<Scrape> named =
+        scrapes.all().stream().filter(each -> each.program().isNamedAfter(family)).toList();
+    if (family.author() != MetricFamily.Author.OTHER
+        || best.fit() == SeriesRequest.Fit.OPEN
+        || named.isEmpty()
+        || !named.stream().allMatch(Scrape::isBlackboxProbe)) {
+      return Optional.empty();
+    }
+    Scrape probe = named.get(0);
+    return Optional.of(
+        missing(
+            Level.NOTE,
+            "no job scrapes the program of the metrics " + family.prefix() + "_*",
+            "scrape the application itself, for example with a ServiceMonitor",
+            List.of(
+                probe
+                    .job()
+                    .origin()
+                    .says("the job " + probe.job().name() + " only probes it from outside"))));
   }
 
   Presence unknown(SeriesRequest request) {

@@ -77,17 +77,19 @@ record Scrape(
       return false;
     }
     boolean hasItsAddress =
-        target
-            .address()
-            .filter(
-                each ->
-                    each.port().equals(blackbox.orElseThrow().port())
-                        || KnownExporter.named(each.host()).equals(blackbox))
-            .isPresent();
+        hasPortOf(blackbox.orElseThrow())
+            || target.address().flatMap(each -> KnownExporter.named(each.host())).equals(blackbox);
     return hasItsAddress
         || job.settings().stream()
             .flatMap(each -> each.texts("params", "module").stream())
             .anyMatch(module -> module.matches("(https?|tcp|icmp|dns|grpc)(_.*)?"));
+  }
+
+  boolean hasPortOf(KnownExporter exporter) {
+    return target
+        .address()
+        .filter(each -> !each.port().isEmpty() && each.port().equals(exporter.port()))
+        .isPresent();
   }
 
   boolean isDiscovered() {

@@ -51,7 +51,7 @@ public final class ScrapedSeries implements SeriesLookup {
   private final Scrapes scrapes;
   private final RulePlaces places;
   private final MissingTargets missing;
-  private final NodeCollectors collectors;
+  private final ExportedMetrics exported;
   private final StateMetrics stateMetrics;
   private final OwnMetrics own;
   private final StockExporters stock;
@@ -74,7 +74,7 @@ public final class ScrapedSeries implements SeriesLookup {
     this.places = new RulePlaces(wiring, server);
     this.scrapes = new Scrapes(server, new TargetPrograms(wiring.hosts()));
     this.missing = new MissingTargets(server, wiring, scrapes);
-    this.collectors = new NodeCollectors(wiring.hosts());
+    this.exported = new ExportedMetrics(server, wiring, scrapes);
     this.stateMetrics = new StateMetrics(server, wiring);
     this.relabelsMetrics =
         server.jobs().stream().anyMatch(job -> !job.metricRelabeling().steps().isEmpty());
@@ -130,41 +130,10 @@ public final class ScrapedSeries implements SeriesLookup {
         : presence;
   }
 
-  /** Only the image of a container shows which of several similar exporters a target runs. */
   private Optional<Presence> unknownToExporter(String metric, Sources best) {
-    boolean isLacking =
-        best.request().family().author() == MetricFamily.Author.COMMON_PROGRAM
-            && best.request().exporter().isEmpty()
-            && best.scrapes().stream()
-                .allMatch(
-                    scrape ->
-                        wiring.hosts().of(scrape.target()).stream()
-                            .flatMap(each -> KnownExporter.in(each).stream())
-                            .anyMatch(each -> each.lacks(metric)));
-    if (!isLacking || own.borrowsName(metric)) {
-      return Optional.empty();
-    }
-    Scrape first = best.scrapes().get(0);
-    boolean hasOtherSources =
-        !missing.doubts().isEmpty()
-            || scrapes.all().stream().anyMatch(each -> each.program().isRelay());
-    return first
-        .program()
-        .exporter()
-        .map(
-            exporter ->
-                Presence.missing(
-                    new Presence.Gap(
-                        Presence.Cause.NOT_EXPORTED,
-                        hasOtherSources ? Level.NOTE : Level.ERROR,
-                        exporter.title() + " has no metric " + metric,
-                        "use one of the metrics that it exports"),
-                    List.of(
-                        first
-                            .target()
-                            .origin()
-                            .says("the job " + first.job().name() + " scrapes it"),
-                        MissingTargets.NO_OTHER_JOB)));
+    return metric.contains(":")
+        ? Optional.empty()
+        : exported.check(metric, best).filter(any -> !own.borrowsName(metric));
   }
 
   /** A chart can record the metric, and some programs put a colon after their own name. */
@@ -229,13 +198,10 @@ public final class ScrapedSeries implements SeriesLookup {
     if (keeping.isEmpty()) {
       return withoutMetric(best, metric);
     }
-    Optional<Presence> uncollected =
-        missing.doubts().isEmpty() ? collectors.check(metric, keeping) : Optional.empty();
-    if (uncollected.isEmpty() && best.request().exporter().isPresent()) {
-      uncollected = stock.checkSpelling(metric);
-    }
-    if (uncollected.isPresent()) {
-      return uncollected.get();
+    Optional<Presence> misspelled =
+        best.request().exporter().flatMap(any -> stock.checkSpelling(metric));
+    if (misspelled.isPresent()) {
+      return misspelled.get();
     }
 
     // What discovery may find elsewhere does not make up for a target of the repository.

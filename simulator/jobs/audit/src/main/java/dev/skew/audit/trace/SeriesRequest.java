@@ -162,12 +162,7 @@ record SeriesRequest(
     if (program.exporter().isPresent()) {
       return program.exporter().get().equals(wanted) ? Fit.MEANT : Fit.NONE;
     }
-    boolean hasItsPort =
-        scrape
-            .target()
-            .address()
-            .filter(each -> !each.port().isEmpty() && each.port().equals(wanted.port()))
-            .isPresent();
+    boolean hasItsPort = scrape.hasPortOf(wanted);
     if (program.isOtherService() && !program.isRelay()) {
       if (hasItsPort || wanted.names().matcher(scrape.job().name()).find()) {
         return Fit.OPEN;

@@ -54,17 +54,10 @@ record StateMetrics(PrometheusServer server, Wiring wiring) {
 
   /** The flags of each installation that can be behind a target; none unless all are known. */
   private List<StateMetricsFlags> flagsAt(Target target) {
-    List<Manifest> objects = target.workload().map(List::of).orElseGet(() -> servicesAt(target));
+    List<Manifest> objects = Installations.objectsAt(target, wiring);
     List<List<StateMetricsFlags>> found =
         objects.stream().map(each -> each.isGenerated() ? ofCharts(each) : ofPods(each)).toList();
     return found.contains(List.of()) ? List.of() : found.stream().flatMap(List::stream).toList();
-  }
-
-  private List<Manifest> servicesAt(Target target) {
-    return target.address().stream()
-        .flatMap(address -> wiring.cluster().named(address.host().split("\\.", -1)[0]).stream())
-        .filter(Manifest::isService)
-        .toList();
   }
 
   private List<StateMetricsFlags> ofCharts(Manifest service) {

@@ -9,6 +9,7 @@ import dev.skew.monitoring.operator.OperatorSelection;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Release;
+import dev.skew.monitoring.scrape.ExporterCatalog;
 import dev.skew.observe.lint.ExporterMetrics;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -31,7 +32,9 @@ public record StockExporters(PrometheusServer server, Wiring wiring) {
 
   /** A name that differs from that of an exporter's metric only by a slip. */
   Optional<Presence> checkSpelling(String metric) {
-    if (metric.isEmpty() || ExporterMetrics.isKnown(metric) || mayAdd(Labels.NAME)) {
+    boolean isListed =
+        ExporterCatalog.about(metric).flatMap(each -> each.lifetimeOf(metric)).isPresent();
+    if (metric.isEmpty() || isListed || ExporterMetrics.isKnown(metric) || mayAdd(Labels.NAME)) {
       return Optional.empty();
     }
     String prefix = metric.substring(0, metric.indexOf('_') + 1);

@@ -243,7 +243,8 @@ class MissingSeriesTest {
       textBlock =
           """
           rabbitmq_up and on () queue{job="api"}   | cannot fire: no target has job="api"
-          rabbitmq_up and on () node_systemd_units | may never fire: the collector systemd of node_exporter is off
+          rabbitmq_up and on () node_systemd_units | cannot fire: the collector systemd of node_exporter is off
+          rabbitmq_up and on () node_disk_io_noww  | may never fire: node_disk_io_noww seems to be a misspelling of an exporter's metric
           node_systemd_units or rabbitmq_up        | may never fire: no job scrapes the program of the metrics rabbitmq_*
           """)
   void theOperandThatDecidesIsReported(String expression, String message) {

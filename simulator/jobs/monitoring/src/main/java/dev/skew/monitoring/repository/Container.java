@@ -67,10 +67,15 @@ public record Container(
 
   /** The version in the tag of its image. A private image can have a numbering of its own. */
   public Optional<Version> version() {
-    String tag = FileNames.last(image.replaceFirst("@.*", "")).replaceFirst("[^:]*:?", "");
     return isOfficial() || image.matches("(.*/)?(bitnami\\w*|ubuntu)/[^/]+")
-        ? Version.parse(tag, origin)
+        ? taggedVersion()
         : Optional.empty();
+  }
+
+  /** The version in the tag of its image, whoever has numbered it. */
+  public Optional<Version> taggedVersion() {
+    String tag = FileNames.last(image.replaceFirst("@.*", "")).replaceFirst("[^:]*:?", "");
+    return Version.parse(tag, origin);
   }
 
   /** The value of a flag such as {@code --config.file}, which some programs take with one dash. */

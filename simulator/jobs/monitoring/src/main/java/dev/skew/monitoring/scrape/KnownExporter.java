@@ -13,7 +13,6 @@ public record KnownExporter(
     Pattern names,
     String port,
     Pattern metrics,
-    Pattern further,
     boolean isExclusive,
     boolean describesObjects,
     List<String> servers,
@@ -28,18 +27,10 @@ public record KnownExporter(
         Pattern.compile(entry.textAt("names"), Pattern.CASE_INSENSITIVE),
         entry.textAt("port"),
         Pattern.compile(entry.textAt("metrics")),
-        Pattern.compile(entry.textAt("further")),
         Boolean.parseBoolean(entry.textAt("exclusive")),
         Boolean.parseBoolean(entry.textAt("objects")),
         entry.itemsAt("servers").stream().map(YamlValue::textAt).toList(),
         entry.textAt("up"));
-  }
-
-  /** Whether a metric begins like those of this exporter, but is known not to be among them. */
-  public boolean lacks(String metric) {
-    return further.pattern().startsWith(MetricFamily.of(metric).prefix() + "_")
-        && !metrics.matcher(metric).matches()
-        && !further.matcher(metric).matches();
   }
 
   /** A name with a colon is that of a recording rule. */
@@ -56,6 +47,10 @@ public record KnownExporter(
 
   public static Optional<KnownExporter> ofServer(String image) {
     return ALL.stream().filter(each -> each.servers.stream().anyMatch(image::contains)).findFirst();
+  }
+
+  static KnownExporter titled(String title) {
+    return ALL.stream().filter(each -> each.title.equals(title)).findFirst().orElseThrow();
   }
 
   public static Optional<KnownExporter> named(String name) {

@@ -3,7 +3,6 @@
 #   names      a regular expression for its image, and for the usual names of its jobs and hosts
 #   port       its default port
 #   metrics    a regular expression for its metrics; it need not cover all of them
-#   further    one that covers all its other metrics with the same first word, if they are known
 #   exclusive  true if applications do not use these names for metrics of their own
 #   objects    true if its series describe containers or other objects, and carry their names
 #   servers    words in the image of the server that it watches, if a plain service stands in for that
@@ -17,7 +16,6 @@
   names: cadvisor|kubelet
   objects: true
   metrics: container_(cpu_(usage|cfs|user|system)_.*_total|memory_(usage|working_set)_bytes|memory_rss|(spec|fs|network)_.*|last_seen|start_time_seconds|oom_events_total)
-  further: container_(accelerator|blkio|cpu|creation|file|health_state$|hugetlb|llc|memory|perf|pressure|processes|referenced|scrape|sockets|swap|tasks|threads|ulimits).*
   exclusive: true
 - title: kube-state-metrics
   names: kube.?state|^ksm$
@@ -59,7 +57,6 @@
   servers: [nginx, openresty]
   up: nginx_up
   metrics: nginx_(up|connections_.*)
-  further: nginx_(http_requests_total|exporter_.*)
 - title: kafka_exporter
   names: kafka.?exporter
   port: 9308

@@ -35,7 +35,7 @@ public final class DeliveryChecks {
               CheckInfo.of(
                   "misspelled-label",
                   List.of(Stage.SCRAPE),
-                  "A label or value in a rule that almost matches a route, an inhibition or a manifest, such as `severity: critcal`. Also a missing or unusual severity, or another label of the rule, that keeps an urgent alert off the route for pages.")),
+                  "A label or value in a rule that almost matches a route, an inhibition or a manifest, such as `severity: critcal`, or `name=\"worker\"` for a container that Compose names `worker-0`. Also a missing or unusual severity, or another label of the rule, that keeps an urgent alert off the route for pages.")),
           new UnreachableRouteCheck(
               CheckInfo.of(
                   "unreachable-route",

@@ -33,6 +33,7 @@ final class SelectorSpelling {
   private final CheckInfo info;
   private final Wiring wiring;
   private final Vocabulary namespaces;
+  private final ContainerNames containers;
 
   /** The names of all workloads, Services and containers. */
   private final Vocabulary names;
@@ -42,6 +43,7 @@ final class SelectorSpelling {
   SelectorSpelling(CheckInfo info, Wiring wiring) {
     this.info = info;
     this.wiring = wiring;
+    this.containers = new ContainerNames(info, wiring);
     this.namespaces = new Vocabulary(wiring.cluster().namespaces());
     List<String> stated = new ArrayList<>();
     wiring
@@ -99,6 +101,10 @@ final class SelectorSpelling {
     if (matcher.name().equals(NAMESPACE) || matcher.name().equals("kubernetes_namespace")) {
       return checkValues(matcher, namespaces, place)
           .or(() -> checkNamespace(selector, matcher, place));
+    }
+    Optional<AuditFinding> ofContainer = containers.check(selector.metric(), matcher, place);
+    if (ofContainer.isPresent()) {
+      return ofContainer;
     }
     if (isOfPlatform
         && matcher

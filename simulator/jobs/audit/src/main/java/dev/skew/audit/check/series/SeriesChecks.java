@@ -15,19 +15,19 @@ public final class SeriesChecks {
               CheckInfo.of(
                   "not-scraped",
                   List.of(Stage.SCRAPE),
-                  "A selector that no target satisfies, or a metric of a common exporter that no job scrapes.")),
+                  "A selector that no target satisfies, or a metric of a common exporter that no job scrapes. A blackbox probe supplies only the metrics `probe_*`.")),
           new MissingSeriesCheck(
               Presence.Cause.NOT_EXPORTED,
               CheckInfo.of(
                   "not-exported",
                   List.of(Stage.SCRAPE),
-                  "A metric that the source code of your application does not name, whose library it does not use, or that its exporter does not have.")),
+                  "A metric that the source code of your application does not name, whose library it does not use, or that its exporter does not have. Skew knows the names in each release of node_exporter, cAdvisor, kube-state-metrics, Prometheus, Alertmanager, and the exporters for blackbox probes, PostgreSQL, MySQL, Redis, Kafka and NGINX. It accepts a name that a recording rule, a custom query or a script for the textfile collector in your files defines.")),
           new MissingSeriesCheck(
               Presence.Cause.DROPPED_METRIC,
               CheckInfo.of(
                   "dropped-metric",
                   List.of(Stage.SCRAPE),
-                  "A metric or a selected label that `metric_relabel_configs` drops. Also a metric whose collector is off in node_exporter, or that the collectors, the allowlist or the denylist of kube-state-metrics leave out.")),
+                  "A metric or a selected label that `metric_relabel_configs` drops. Also a metric whose collector is off in node_exporter, postgres_exporter or mysqld_exporter, or that the collectors, the allowlist or the denylist of kube-state-metrics leave out.")),
           new MissingSeriesCheck(
               Presence.Cause.NOT_RECORDED,
               CheckInfo.of(

@@ -42,6 +42,12 @@ class SelectorSpellingTest {
         new Team(Map.of("compose.yaml", Team.COMPOSE))
             .withAlertsOn(List.of("container_last_seen{name='promethues'}"));
 
-    assertThat(team.outcome().statements()).contains("write prometheus");
+    assertThat(team.outcome().statements())
+        .anyMatch(each -> each.endsWith("the deployment has PROJECT-prometheus-1"));
+    assertThat(
+            team.replacing("  prometheus:\n", "  prometheus:\n    container_name: prometheus\n")
+                .outcome()
+                .statements())
+        .contains("write prometheus");
   }
 }
