@@ -6279,17 +6279,18 @@ components:
         undecidedEpisodes: { type: integer, description: The episodes that neither an incident nor an answer has marked. }
         questions:
           type: array
-          description: The first 50 groups of undecided episodes, starting with those that caused the most pages.
+          description: The first 50 groups of episodes that need an answer, starting with those that caused the most pages.
           items: { $ref: "#/components/schemas/EpisodeQuestion" }
         episodesFileStart: { type: string, description: "The text of a file of `episodes` without entries." }
 
     EpisodeQuestion:
       type: object
-      description: Undecided episodes of one alert that are alike.
+      description: Episodes of one alert that are alike, and that are undecided or have a guessed mark.
       required: [alert, description, pages, episodeCount, episodes, pagerTitles, example, entries]
       properties:
         alert: { type: string }
         description: { type: string }
+        guess: { enum: [real, early-warning, noise, null], description: "The answer that the list of incidents suggests, and that `acceptGuesses` takes." }
         pages: { type: integer, description: The pages that these episodes caused. }
         episodeCount: { type: integer }
         episodes:
@@ -6325,6 +6326,16 @@ components:
         stepMillis: { type: integer }
         values: { type: array, items: { type: [number, "null"] }, description: One for each step; null where there is none. }
         threshold: { type: [number, "null"], description: "Null if the rule tests a state, whose value is 1 while it is true." }
+        incidents:
+          type: array
+          description: The incidents in the time that the values cover.
+          items:
+            type: object
+            required: [fromMillis, toMillis, title]
+            properties:
+              fromMillis: { type: integer }
+              toMillis: { type: integer }
+              title: { type: string }
 
     FaultOverlay:
       type: object
@@ -6400,6 +6411,7 @@ components:
               labels: { type: object, additionalProperties: { type: string } }
               mark: { enum: [real, early-warning, noise, undecided] }
               source: { enum: [incidents, answer, none], description: What decided the mark. }
+              guessed: { type: boolean, description: "Whether the mark is a guess that nobody has accepted, so that no edit removes the episode." }
               incident: { type: [string, "null"], description: The start of the incident that it caught. }
 
     AdditionalRule:
@@ -6623,6 +6635,7 @@ components:
         lastSeed: { type: integer, description: "The range needs at least two seeds (default: 20 seeds with a scenario, 2 with a system, otherwise 4)." }
         client: { $ref: "#/components/schemas/TuningClient" }
         # Generated from TuneOptions by .ci/update.
+        acceptGuesses: {"type":"boolean","description":"Let edits remove the episodes of the history that Skew presumes to be noise, without a review. An episode in a listed incident is never presumed to be noise."}
         allowAssumed: {"type":"boolean","description":"Let the requirements rely on what Skew has assumed: the meaning of metrics that it does not know, and unconfirmed settings of your system."}
         allowUndelivered: {"type":"boolean","description":"Let the requirements pass although the routing drops or mutes some alerts."}
         allowUntested: {"type":"boolean","description":"Let the requirements pass although some faults are not tested, or some rules are skipped, too long or match no series."}
@@ -6630,7 +6643,7 @@ components:
         exhaustive: {"type":"boolean","description":"Simulate every run of a coverage map in full, instead of only the part that decides its result."}
         faults: {"description":"Run only these faults (default: the planned faults). In a coverage map, the name of a component selects its faults, and 'all' selects every fault that applies.","type":"array","items":{"type":"string"}}
         holdout: {"type":"string","description":"Share of the history, at its end, that is set aside to check the recommended settings (default: 33%)."}
-        pageBudget: {"type":"string","description":"False pages that one rule may cause in the history (default: 2/week). If you set this, recurring episodes outside your incidents are noise even for a rule that has no incident."}
+        pageBudget: {"type":"string","description":"False pages that one rule may cause in the history (default: 2/week). If you set this, recurring episodes outside your incidents are presumed to be noise even for a rule that has no incident."}
         perEntry: {"type":"boolean","description":"Treat each timeline entry of a scenario as a fault of its own and run all of them with every seed, as an automatic plan does."}
         require: {"type":"string","description":"Requirements on the rules, such as recall>=0.95,p95-delay<=2m,false-pages<=1/week or, for a coverage map, silent-harm<=5%,new-gaps<=0. With `routing`, they apply to notifications instead of firing alerts. `new-gaps` needs `against` or `againstSystem`."}
         set: {"description":"Answer a question of the coverage map, such as api:db.timeout=none, without changing the system's file.","type":"array","items":{"type":"string"},"maxItems":1000}

@@ -65,7 +65,7 @@ class WrittenRulePropertiesIT extends SeededProperties {
     var changed = 0
     forAll(inputs) { files =>
       inDirectoryWith(files) { directory =>
-        val tuning = skew(directory, "tune @rules.yml --write @written.yml" + files.budget)
+        val tuning = skew(directory, "tune @rules.yml --accept-guesses --write @written.yml" + files.budget)
         changed += (if (tuning.at("/rules/0").has("advice")) 1 else 0)
         val before = firingMinutes(directory, "rules.yml")
         val after = firingMinutes(directory, "written.yml")

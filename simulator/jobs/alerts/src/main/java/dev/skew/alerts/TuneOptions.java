@@ -113,9 +113,16 @@ public class TuneOptions {
       paramLabel = "RATE",
       description =
           "False pages that one rule may cause in the history (default: 2/week). If you set "
-              + "this, recurring episodes outside your incidents are noise even for a rule that "
-              + "has no incident.")
+              + "this, recurring episodes outside your incidents are presumed to be noise even for "
+              + "a rule that has no incident.")
   private @Nullable String pageBudget;
+
+  @Option(
+      names = "--accept-guesses",
+      description =
+          "Let edits remove the episodes of the history that Skew presumes to be noise, without "
+              + "a review. An episode in a listed incident is never presumed to be noise.")
+  private @Nullable Boolean acceptGuesses;
 
   @Option(
       names = "--holdout",
@@ -255,7 +262,8 @@ public class TuneOptions {
   }
 
   public SearchPolicy policy() {
-    return holdout == null ? budgetedPolicy() : budgetedPolicy().withHoldout(holdout);
+    SearchPolicy terms = holdout == null ? budgetedPolicy() : budgetedPolicy().withHoldout(holdout);
+    return Boolean.TRUE.equals(acceptGuesses) ? terms.acceptingGuesses() : terms;
   }
 
   private SearchPolicy budgetedPolicy() {

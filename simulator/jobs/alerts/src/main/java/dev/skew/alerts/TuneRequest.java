@@ -1,11 +1,13 @@
 package dev.skew.alerts;
 
+import dev.skew.history.episode.Answer;
 import dev.skew.history.load.HistoryRequest;
 import dev.skew.history.threshold.SearchPolicy;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.gate.Requirement;
 import dev.skew.map.coverage.MapStage;
 import dev.skew.map.trial.Seeds;
+import dev.skew.monitoring.evidence.Spellings;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
@@ -54,6 +56,11 @@ public record TuneRequest(
       throw style.invalid(
           "seeds",
           "at least two seeds are required, one half to select settings and one to validate them; use a range such as 1..100");
+    }
+    if (noise.history().isEmpty() && noise.policy().acceptsGuesses()) {
+      throw new BadInputException(
+          "%s applies to recorded history; add %s"
+              .formatted(style.name("accept-guesses", "acceptGuesses"), style.name("history")));
     }
     if (noise.history().isEmpty() && !noise.policy().equals(SearchPolicy.DEFAULT)) {
       throw new BadInputException(
@@ -107,6 +114,30 @@ public record TuneRequest(
 
   /** Advice on the inputs, to be shown before the runs start. */
   public List<String> notes() {
+    return Stream.concat(notesOnTarget().stream(), answersWithoutRule()).toList();
+  }
+
+  private Stream<String> answersWithoutRule() {
+    List<String> names = alertsOfBothVersions().stream().map(Rule.Alerting::name).toList();
+    return noise.policy().answers().stream()
+        .map(Answer::alert)
+        .distinct()
+        .filter(alert -> !names.contains(alert))
+        .map(alert -> noteOnUnknown(alert, names));
+  }
+
+  private static String noteOnUnknown(String alert, List<String> names) {
+    String remedy =
+        names.stream()
+            .filter(name -> Spellings.isMisspelling(name, alert))
+            .findFirst()
+            .map(name -> "did you mean " + name + "?")
+            .orElse("update them if the alert was renamed");
+    return "the entries for %s in the file of episodes are ignored, because none of these rules has that name; %s"
+        .formatted(alert, remedy);
+  }
+
+  private List<String> notesOnTarget() {
     if (target instanceof TuneTarget.OwnSystem own) {
       return own.loadNotes();
     }

@@ -39,7 +39,22 @@ class EpisodeCasesIT {
 
   private JsonNode rules(String name, PressHistory history, List<String> incidents)
       throws IOException {
-    return tune(name, history.request(incidents), SearchPolicy.DEFAULT).json().get("rules");
+    return tune(name, history.request(incidents), SearchPolicy.DEFAULT.acceptingGuesses())
+        .json()
+        .get("rules");
+  }
+
+  /** The team calls each undecided episode in an incident a coincidence. */
+  private JsonNode plainRulesAfterReview(List<String> incidents) throws IOException {
+    HistoryRequest history = ShopHistory.plain().request(incidents);
+    SearchPolicy accepting = SearchPolicy.DEFAULT.acceptingGuesses();
+    TuneReport asked = tune("plain", history, accepting).report();
+    List<Answer> answers =
+        asked.tuning().history().orElseThrow().questions().stream()
+            .filter(each -> each.description().contains(", during "))
+            .flatMap(each -> each.answers().getOrDefault(Mark.NOISE, List.of()).stream())
+            .toList();
+    return tune("plain", history, accepting.withAnswers(answers)).json().get("rules");
   }
 
   private static String advice(JsonNode rule) {
@@ -68,7 +83,7 @@ class EpisodeCasesIT {
         tune(
                 "early",
                 ShopHistory.early().request(ShopHistory.INCIDENTS),
-                SearchPolicy.DEFAULT.withBudget("2/week"))
+                SearchPolicy.DEFAULT.withBudget("2/week").acceptingGuesses())
             .json()
             .get("rules");
 
@@ -136,12 +151,9 @@ class EpisodeCasesIT {
 
   @Test
   void eachKindOfNoiseGetsItsSmallestEditWhateverOtherIncidentsAreListed() throws IOException {
-    JsonNode all = rules("plain", ShopHistory.plain(), ShopHistory.INCIDENTS);
+    JsonNode all = plainRulesAfterReview(ShopHistory.INCIDENTS);
     JsonNode two =
-        rules(
-            "plain",
-            ShopHistory.plain(),
-            List.of(ShopHistory.DATABASE.line(), ShopHistory.MAILER.line()));
+        plainRulesAfterReview(List.of(ShopHistory.DATABASE.line(), ShopHistory.MAILER.line()));
 
     assertThat(all.valueStream().map(EpisodeCasesIT::advice))
         .containsExactly(

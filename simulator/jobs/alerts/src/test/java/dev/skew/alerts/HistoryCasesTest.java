@@ -65,7 +65,6 @@ PlateWorn       | undecided         | ALERTS shows 24 firings of about 4m
     "AlreadyFiring, 83, 97",
     "MissesIncidents, 50, 600",
     "OneUnlisted, 130, 900",
-    "Coincidence, 130, 900",
     "Control, 130, 900"
   })
   void aThresholdIsClearOfBothTheNoiseAndTheIncidents(String name, double noise, double incident) {
@@ -90,9 +89,14 @@ PlateWorn       | undecided         | ALERTS shows 24 firings of about 4m
   }
 
   @Test
-  void aCoincidenceIsNamed() {
-    assertThat(rule("Coincidence").at("/advice/caveats").toString())
-        .contains("no longer fires in the incident of 2024-06-07 14:00");
+  void aPossibleCoincidenceIsAskedAboutAndNotRemoved() {
+    assertThat(rule("Coincidence").has("advice")).isFalse();
+    assertThat(report.at("/history/questions").valueStream())
+        .filteredOn(each -> each.get("alert").asText().equals("Coincidence"))
+        .map(each -> each.get("description").asText())
+        .singleElement()
+        .asString()
+        .endsWith("during the incident of 2024-06-07 14:00");
   }
 
   @Test

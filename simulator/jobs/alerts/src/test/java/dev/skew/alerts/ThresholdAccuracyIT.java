@@ -133,7 +133,7 @@ class ThresholdAccuracyIT {
         .tune("rules.yml")
         .history(
             series.before(series.secondHalf().fromMillis()),
-            SearchPolicy.DEFAULT.withBudget("2/week").withAnswers(answers))
+            SearchPolicy.DEFAULT.withBudget("2/week").acceptingGuesses().withAnswers(answers))
         .job()
         .run(new TestCaller().context(), RunCache.NONE, TuneListener.NONE)
         .tuning();

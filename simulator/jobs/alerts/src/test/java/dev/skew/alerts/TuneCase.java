@@ -177,8 +177,9 @@ final class TuneCase {
     return this;
   }
 
+  /** The team accepts all guesses. */
   TuneCase history(PressHistory recorded, List<String> incidents) {
-    return history(recorded.request(incidents), SearchPolicy.DEFAULT);
+    return history(recorded.request(incidents), SearchPolicy.DEFAULT.acceptingGuesses());
   }
 
   TuneCase history(HistoryRequest request, SearchPolicy terms) {

@@ -19,7 +19,7 @@ class TuneOptionsTest {
   private static final String ALL_FLAGS =
       """
       --faults=a,b --faults=c --set=api:db.timeout=none --per-entry --simulate --routine=off
-      --exhaustive --time-budget=2m --until=LOSSES --page-budget=1/day --holdout=50%
+      --exhaustive --time-budget=2m --until=LOSSES --page-budget=1/day --holdout=50% --accept-guesses
       --require=recall>=1 --require=precision>=1 --allow-untested --allow-undelivered
       --allow-assumed""";
 
@@ -28,7 +28,7 @@ class TuneOptionsTest {
           """
           {"faults": ["a", "b", "c"], "set": ["api:db.timeout=none"], "perEntry": true,
            "simulate": true, "baseline": "off", "exhaustive": true, "timeBudget": "2m",
-           "until": "losses", "pageBudget": "1/day", "holdout": "50%",
+           "until": "losses", "pageBudget": "1/day", "holdout": "50%", "acceptGuesses": true,
            "require": "recall>=1,precision>=1", "allowUntested": true, "allowUndelivered": true,
            "allowAssumed": true}""");
 

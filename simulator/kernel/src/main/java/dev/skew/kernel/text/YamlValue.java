@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -103,6 +104,10 @@ public final class YamlValue {
         .map(root -> new YamlValue(origin, null, path, root, root))
         .filter(document -> !document.isEmpty())
         .toList();
+  }
+
+  public boolean isDocument() {
+    return parent == null;
   }
 
   /** The map or list that contains this value; a document is its own parent. */
@@ -302,6 +307,15 @@ public final class YamlValue {
     }
     reject("must be text, got " + YamlNodes.describe(node));
     return "";
+  }
+
+  /** The text before this value in the file, and then in each embedded text that contains it. */
+  public List<String> textsBefore() {
+    YamlValue container = origin.container;
+    return Stream.concat(
+            container == null ? Stream.empty() : container.textsBefore().stream(),
+            Stream.of(text.substring(0, start())))
+        .toList();
   }
 
   /** The source text of a scalar, including quotes; empty for a non-scalar. */

@@ -83,6 +83,13 @@ record RuleOutput(RuleFiles rules, Path target, Map<Path, Path> files) {
     return List.copyOf(files.values());
   }
 
+  boolean isUnchanged(FinishedTuning tuning) {
+    return edited(tuning).stream()
+        .map(RuleSource::text)
+        .toList()
+        .equals(rules.sources().stream().map(RuleSource::text).toList());
+  }
+
   /** Says which values of charts {@link #write} changes. */
   String describeValues(FinishedTuning tuning) {
     List<String> names =

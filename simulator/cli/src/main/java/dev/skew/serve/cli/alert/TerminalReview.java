@@ -14,22 +14,24 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Asks about undecided episodes on standard error, which leaves standard output to the report. */
+/** Asks about episodes on standard error, which leaves standard output to the report. */
 final class TerminalReview {
 
-  private static final String PROMPT = "r real, e early warning, n noise, s skip, q quit: ";
+  private static final String PROMPT = "r real, e early warning, n noise, s skip, b back, q quit";
 
   private enum Reply {
     REAL("r", Mark.REAL),
     EARLY_WARNING("e", Mark.EARLY_WARNING),
     NOISE("n", Mark.NOISE),
     SKIP("s", Mark.UNDECIDED),
+    BACK("b", Mark.UNDECIDED),
     QUIT("q", Mark.UNDECIDED);
 
     private final String letter;
@@ -40,9 +42,20 @@ final class TerminalReview {
       this.mark = mark;
     }
 
-    static Optional<Reply> of(String line) {
-      String typed = line.strip().toLowerCase(Locale.ROOT);
-      return Stream.of(values()).filter(each -> each.letter.equals(typed)).findFirst();
+    /** A reply is its letter or its name, and an empty line accepts the guess. */
+    static Optional<Reply> of(String line, Optional<Mark> guess) {
+      String typed = line.strip().toLowerCase(Locale.ROOT).replace('-', ' ');
+      return Stream.of(values())
+          .filter(
+              each ->
+                  typed.isEmpty()
+                      ? guess.equals(Optional.of(each.mark))
+                      : (typed.equals(each.letter) || typed.equals(each.words())))
+          .findFirst();
+    }
+
+    private String words() {
+      return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
   }
 
@@ -59,22 +72,36 @@ final class TerminalReview {
   /** Saves each answer at once, and returns all that the file then has. */
   List<Answer> ask(List<Question> questions) {
     console.clearLive();
-    int saved = 0;
-    for (int i = 0; i < questions.size(); i++) {
-      Question question = questions.get(i);
-      show(question, "Question %d of %d".formatted(i + 1, questions.size()));
-      Reply reply = readReply();
+    // One element for each question that is done; it is empty if the question was skipped.
+    Deque<Optional<AnswerFile.Change>> done = new ArrayDeque<>();
+    while (done.size() < questions.size()) {
+      Question question = questions.get(done.size());
+      show(question, "Question %d of %d".formatted(done.size() + 1, questions.size()));
+      Reply reply = readReply(question.guess());
       if (reply == Reply.QUIT) {
         break;
       }
-      if (reply != Reply.SKIP) {
-        file.append(
-            question.description(), Objects.requireNonNull(question.answers().get(reply.mark)));
-        saved++;
+      if (reply == Reply.BACK) {
+        goBack(done);
+      } else {
+        done.push(
+            Optional.ofNullable(question.answers().get(reply.mark))
+                .map(answers -> file.append(question.description(), answers)));
       }
     }
-    console.note(questions.isEmpty() ? "no episode is undecided" : summary(saved));
+    int saved = (int) done.stream().filter(Optional::isPresent).count();
+    console.note(questions.isEmpty() ? "no episode needs an answer" : summary(saved));
     return file.answers();
+  }
+
+  private void goBack(Deque<Optional<AnswerFile.Change>> done) {
+    if (done.isEmpty()) {
+      print("This is the first question.");
+    } else if (done.element().map(file::undo).orElse(true)) {
+      done.pop();
+    } else {
+      print(file.path() + " has changed since the last answer; correct that answer there.");
+    }
   }
 
   private String summary(int saved) {
@@ -107,22 +134,25 @@ final class TerminalReview {
         .forEach(console.err()::println);
   }
 
-  private Reply readReply() {
+  private Reply readReply(Optional<Mark> guess) {
+    String offer = Reply.of("", guess).map(each -> " [Enter: " + each.words() + "]").orElse("");
     while (true) {
-      console.err().print(PROMPT);
+      console.err().print(PROMPT + offer + ": ");
       Optional<String> line = readLine();
       if (line.isEmpty() || !console.isInteractive()) {
         console.err().println(ControlCharacters.toSpaces(line.orElse("")));
       }
-      Optional<Reply> reply = line.isEmpty() ? Optional.of(Reply.QUIT) : Reply.of(line.get());
+      Optional<Reply> reply =
+          line.isEmpty() ? Optional.of(Reply.QUIT) : Reply.of(line.get(), guess);
       if (reply.isPresent()) {
         return reply.get();
       }
       // The further lines of a pipe would otherwise answer the wrong questions.
       if (!console.isInteractive()) {
         throw new BadInputException(
-            "--review: expected one of r, e, n, s and q on each line of the input; earlier answers are saved");
+            "--review: expected one of r, e, n, s, b and q on each line of the input; earlier answers are saved");
       }
+      print("Type one of these letters or words, and press Enter.");
     }
   }
 

@@ -84,7 +84,7 @@ import picocli.CommandLine.Parameters;
     title = "Your recorded history",
     names =
         "--prometheus --history --from --to --incidents --incident --exclude-file --zone "
-            + "--review --episodes --page-budget --holdout --use-recorded --simulate")
+            + "--review --accept-guesses --episodes --page-budget --holdout --use-recorded --simulate")
 @OptionGroup(
     title = "Coverage map of your system",
     names = "--system --faults --set --watch --until --time-budget --exhaustive")

@@ -33,7 +33,7 @@ record WriteNotice(
     String target = String.valueOf(written.size() == 1 ? written.get(0) : named);
     if (!output.rules().templates().isEmpty()) {
       console.printf("%nWritten to %s: %s.%n", target, output.describeValues(tuning));
-    } else if (!outcome.advised()) {
+    } else if (!outcome.advised() || output.isUnchanged(tuning)) {
       console.printf("%nRules written to %s, unchanged.%n", target);
     } else if (!outcome.simulated()) {
       console.printf("%nRecommended rules written to %s.%n", target);

@@ -146,6 +146,49 @@ class TuneReviewIT {
     assertThat(episodes).content().contains("mark: noise", "mark: real");
   }
 
+  @Test
+  void goingBackReplacesTheLastAnswer() throws IOException {
+    Answer answer = tune("b\nnoise\nback\nEarly warning\nr\n", FIRST_WEEK + " --review");
+
+    assertThat(answer.err())
+        .containsSubsequence(
+            "This is the first question", "Question 2 of 2", "Question 1 of 2", "saved 2 answers");
+    assertThat(episodes)
+        .content()
+        .contains("mark: early-warning", "mark: real")
+        .doesNotContain("mark: noise");
+  }
+
+  @Test
+  void anEmptyLineIsNoAnswerWithoutAGuess() throws IOException {
+    Answer answer = tune(Terminal.real().interactive().piped("\nq\n"), FIRST_WEEK + " --review");
+
+    assertThat(answer.err()).contains("Type one of these letters").doesNotContain("[Enter");
+    assertThat(episodes).doesNotExist();
+  }
+
+  @Test
+  void anEntryThatNamesNoRuleIsPointedOut() throws IOException {
+    skew.write("skew-episodes.yaml", "version: 1\nepisodes:\n- {alert: mirrorbehind, mark: noise}");
+
+    assertThat(tune("", FIRST_WEEK).err())
+        .containsSubsequence("entries for mirrorbehind", "ignored", "MirrorBehind?");
+  }
+
+  @Test
+  void aRuleThatIsNotTestedGetsNoQuestion() throws IOException {
+    skew.rules(
+        "mirror.yml",
+        "alert: Idle, expr: '(histogram_count(rate(calls[5m])) or vector(0)) < 1'",
+        "alert: Quiet, expr: mirror_delay_seconds > 5000");
+
+    JsonNode report = JsonText.parse(tune("", FIRST_WEEK + " --format json").out());
+
+    assertThat(report.at("/rules/0/verdict").asText()).isEqualTo("not-tested");
+    assertThat(report.at("/history/questions")).isEmpty();
+    assertThat(report.at("/history/undecidedEpisodes").asInt()).isZero();
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -153,6 +196,7 @@ class TuneReviewIT {
           """
           --review                             | add --prometheus URL or --history FILE
           --episodes own.yaml                  | add --prometheus URL or --history FILE
+          --accept-guesses                     | applies to recorded history
           --review --history h.om --dry-run    | remove it or --review
           """)
   void aReviewNeedsALocalHistory(String options, String remedy) throws IOException {

@@ -159,6 +159,7 @@ class TuneWritingIT {
         Stream.of(
             "tune",
             rules.toString(),
+            "--accept-guesses",
             "--history=" + Files.writeString(directory.resolve("history.om"), history),
             "--incident=1970-01-01T14:00..1970-01-01T15:00",
             "--incident=1970-01-04T14:00..1970-01-04T15:00");

@@ -53,7 +53,7 @@ public record TuningReader(
   @Override
   public TuningSpec readStored(String order) {
     ObjectNode fields = (ObjectNode) JsonText.parse(order);
-    fields.remove(List.of("history", "pageBudget", "holdout", "episodes"));
+    fields.remove(List.of("history", "pageBudget", "holdout", "episodes", "acceptGuesses"));
     try {
       return read(
           Bodies.read(fields.toString().getBytes(StandardCharsets.UTF_8), TuningBody.class));

@@ -7,7 +7,9 @@ import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.RunningServer;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -68,6 +70,27 @@ class TuningReviewIT {
   }
 
   @Test
+  void aRuleIsEditedOnlyIfTheGuessesAreAccepted() {
+    Map<String, ?> history =
+        Map.of(
+            "upload",
+            Map.of("name", "queue.om", "text", SAMPLES),
+            "exclude",
+            List.of("2024-06-03T10:00Z..2024-06-03T10:05Z"));
+    Map<String, Object> body =
+        new TreeMap<>(Map.of("rules", RULES, "history", history, "pageBudget", "2/week"));
+
+    JsonNode asked = await(JsonText.of(body));
+    body.put("acceptGuesses", true);
+    JsonNode accepted = await(JsonText.of(body));
+
+    assertThat(asked.at("/result/history/questions/0/guess").asText()).isEqualTo("noise");
+    assertThat(asked.at("/result/rules/0").has("advice")).isFalse();
+    assertThat(accepted.at("/result/history/questions")).isEmpty();
+    assertThat(accepted.at("/result/rules/0").has("advice")).isTrue();
+  }
+
+  @Test
   void aFileNameIsOnlyAnInvalidText() {
     HttpResponse<String> response = post(body("skew-episodes.yaml"));
 
@@ -89,8 +112,11 @@ class TuningReviewIT {
   }
 
   private JsonNode tune(String episodes) {
-    return server.awaitJob(
-        "/api/tunings/" + server.post("/api/tunings", body(episodes)).get("id").asText());
+    return await(body(episodes));
+  }
+
+  private JsonNode await(String body) {
+    return server.awaitJob("/api/tunings/" + server.post("/api/tunings", body).get("id").asText());
   }
 
   private static String body(String episodes) {

@@ -41,6 +41,22 @@ public final class RuleChanges {
     return templates.stream().filter(each -> each.name().equals(file)).findFirst();
   }
 
+  /** Why nothing may be added to a file; empty if it is neither a template nor generated. */
+  public Optional<String> obstacleToAdding(String file) {
+    if (template(file).isPresent()) {
+      return Optional.of("add it to the template, and escape its {{ }} for Helm");
+    }
+    return rules.stream()
+        .map(RuleTuning::rule)
+        .filter(rule -> fileOf(rule).filter(file::equals).isPresent())
+        .flatMap(rule -> GeneratedRules.obstacleTo(rule).stream())
+        .findFirst();
+  }
+
+  private static Optional<String> fileOf(Rule.Alerting rule) {
+    return Optional.ofNullable(rule.source().get("alert")).map(name -> position(name).file());
+  }
+
   /** The new text of each value of a chart that is written, by its name. */
   public Map<String, String> writtenValues(ChartValues chart) {
     Map<String, String> values = new LinkedHashMap<>();
@@ -56,8 +72,8 @@ public final class RuleChanges {
     Map<String, AnnotationUpdate> updates = new TreeMap<>();
     annotationsOf(rule)
         .forEach((name, value) -> updates.put(name, AnnotationUpdate.of(value.textAt(), numbers)));
-    return Optional.ofNullable(rule.source().get("alert"))
-        .flatMap(name -> template(position(name).file()))
+    return fileOf(rule)
+        .flatMap(this::template)
         .map(template -> inChart(rule, advice, updates, template))
         .orElseGet(() -> inFile(rule, advice, updates));
   }
@@ -77,7 +93,7 @@ public final class RuleChanges {
             caveats.add(mayBeOutdated(name));
           }
         });
-    return new RuleChange(annotations, List.of(), caveats, Optional.empty());
+    return new RuleChange(annotations, List.of(), caveats, GeneratedRules.obstacleTo(rule));
   }
 
   /** A template is never written, so only an annotation that prints a value follows the change. */

@@ -58,6 +58,7 @@ final class HistoryJson {
   private static void question(JsonObject json, Question question) {
     json.put("alert", question.rule().name())
         .put("description", question.description())
+        .put("guess", question.guess().map(Mark::label).orElse(null))
         .put("pages", question.pages())
         .put("episodeCount", question.episodes().size())
         .putObjects(
@@ -104,7 +105,8 @@ final class HistoryJson {
     range(json, marked.episode().range())
         .put("labels", marked.episode().series().toMap())
         .put("mark", marked.mark().label())
-        .put("source", marked.source().label())
+        .put("source", marked.accepted().source().label())
+        .put("guessed", marked.isGuess())
         .put(
             "incident",
             marked.incidents().stream()

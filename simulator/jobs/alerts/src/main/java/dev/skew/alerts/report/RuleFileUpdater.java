@@ -4,7 +4,6 @@ import dev.skew.alerts.change.RuleChange;
 import dev.skew.alerts.change.RuleChanges;
 import dev.skew.alerts.tuning.Tuning;
 import dev.skew.alerts.tuning.Tuning.RuleTuning;
-import dev.skew.judge.setting.Proposal;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlText;
 import dev.skew.map.setting.Addition;
@@ -25,6 +24,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -39,7 +39,8 @@ public final class RuleFileUpdater {
 
   /**
    * Edits files whose alerts are those of the tuning, in the same order. The text of a Helm
-   * template is not edited, but filled in with the changed values.
+   * template is not edited, but filled in with the changed values. Generated rules stay as they
+   * are.
    *
    * @throws BadFileException if a recommendation cannot be applied
    */
@@ -62,12 +63,14 @@ public final class RuleFileUpdater {
       }
       if (changes.template(editor.source().name()).isEmpty()) {
         change(editor, own, changes);
+      }
+      if (changes.obstacleToAdding(editor.source().name()).isEmpty()) {
         editable.add(editor);
       }
     }
     List<RuleGroup> left = new ArrayList<>();
     for (RuleGroup added : additions(tuning)) {
-      if (changes.template(added.file()).isEmpty() && !append(added, editable)) {
+      if (changes.obstacleToAdding(added.file()).isEmpty() && !append(added, editable)) {
         left.add(added);
       }
     }
@@ -75,21 +78,29 @@ public final class RuleFileUpdater {
     for (RuleEditor editor : editors) {
       edited.add(result(editor, changes));
     }
-    left.forEach(added -> edited.add(withComment(edited.remove(edited.size() - 1), added)));
+    if (!editable.isEmpty()) {
+      int last = editors.indexOf(editable.get(editable.size() - 1));
+      left.forEach(added -> edited.set(last, withComment(edited.get(last), added)));
+    }
     return edited;
   }
 
   private static void change(RuleEditor editor, List<RuleTuning> rules, RuleChanges changes)
       throws BadFileException {
     List<Rule.Alerting> wanted = new ArrayList<>(editor.alerts());
+    Map<Integer, RuleChange> written = new LinkedHashMap<>();
     for (int i = 0; i < rules.size(); i++) {
-      wanted.set(i, rules.get(i).advice().map(Proposal::rule).orElse(wanted.get(i)));
+      Optional<RuleChange> change =
+          changes.of(rules.get(i)).filter(each -> each.obstacle().isEmpty());
+      if (change.isPresent()) {
+        written.put(i, change.get());
+        wanted.set(i, rules.get(i).advice().orElseThrow().rule());
+      }
     }
     editor.change(wanted);
-    for (int i = 0; i < rules.size(); i++) {
-      for (RuleChange.Annotation each :
-          changes.of(rules.get(i)).map(RuleChange::annotations).orElse(List.of())) {
-        editor.annotate(i, each.name(), each.replacements());
+    for (Map.Entry<Integer, RuleChange> change : written.entrySet()) {
+      for (RuleChange.Annotation each : change.getValue().annotations()) {
+        editor.annotate(change.getKey(), each.name(), each.replacements());
       }
     }
   }

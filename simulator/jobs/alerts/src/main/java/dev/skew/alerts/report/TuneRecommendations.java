@@ -1,5 +1,6 @@
 package dev.skew.alerts.report;
 
+import dev.skew.alerts.change.GeneratedRules;
 import dev.skew.alerts.change.RuleChange;
 import dev.skew.alerts.change.RuleChanges;
 import dev.skew.alerts.change.ValueChange;
@@ -78,12 +79,12 @@ final class TuneRecommendations {
             isSettled, "The evidence supports no other threshold, 'for' duration or added rule."));
   }
 
-  /** The number of changes to Helm charts that {@code --write} leaves out. */
+  /** The number of changes to Helm charts and generated files that {@code --write} leaves out. */
   private static long unwritten(TuneReport report) {
     RuleChanges changes = report.changes();
     return changes.all().stream().filter(each -> each.obstacle().isPresent()).count()
         + RuleFileUpdater.additions(report.tuning()).stream()
-            .filter(group -> changes.template(group.file()).isPresent())
+            .filter(group -> changes.obstacleToAdding(group.file()).isPresent())
             .count();
   }
 
@@ -149,7 +150,10 @@ final class TuneRecommendations {
     List<String> fixes = new ArrayList<>();
     String name = rule.name() + " (" + place(rule) + "): ";
     if (rule.verdict().kind().isProblem() && rule.advice().isEmpty()) {
-      fixes.add(name + remedy(rule));
+      fixes.add(
+          name
+              + remedy(rule)
+              + GeneratedRules.obstacleTo(rule.rule()).map(each -> "; " + each).orElse(""));
     }
     for (String other : rule.delivery().duplicated()) {
       fixes.add(
@@ -262,9 +266,9 @@ final class TuneRecommendations {
   /** The group exactly as it is written. */
   private static List<String> addition(RuleGroup group, Tuning tuning, RuleChanges changes) {
     List<String> lines = new ArrayList<>(List.of(comment("A new group in " + group.file())));
-    if (changes.template(group.file()).isPresent()) {
-      lines.add(comment(NOT_WRITTEN + "add it to the template, and escape its {{ }} for Helm"));
-    }
+    changes
+        .obstacleToAdding(group.file())
+        .ifPresent(each -> lines.add(comment(NOT_WRITTEN + each)));
     for (Addition each : tuning.additions()) {
       if (each.target().equals(group.file())) {
         each.faults()

@@ -1,5 +1,6 @@
 package dev.skew.alerts.report;
 
+import dev.skew.alerts.change.GeneratedRules;
 import dev.skew.alerts.report.FaultResponse.Level;
 import dev.skew.alerts.report.Task.Topic;
 import dev.skew.alerts.tuning.Tuning;
@@ -7,6 +8,7 @@ import dev.skew.alerts.tuning.Tuning.RuleTuning;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.format.AuditText;
 import dev.skew.history.threshold.HistoryStudy;
+import dev.skew.history.threshold.RuleHistory;
 import dev.skew.judge.ValidationStep;
 import dev.skew.judge.gate.Requirement;
 import dev.skew.judge.verdict.Verdict;
@@ -186,7 +188,11 @@ final class TuneTasks {
         fix(
             Topic.CHANGE,
             "Correct by hand (" + kind.text() + "):",
-            alerts(each -> each.verdict().kind() == kind && each.advice().isEmpty()));
+            alerts(
+                each ->
+                    each.verdict().kind() == kind
+                        && each.advice().isEmpty()
+                        && !awaitsAnswer(each)));
       }
     }
     fix(
@@ -194,11 +200,23 @@ final class TuneTasks {
         isWritten
             ? "Review the changes that --write makes to"
             : "Use --write FILE to apply the changes below to",
-        alerts(each -> each.advice().isPresent()));
+        alerts(each -> each.advice().isPresent() && !isGenerated(each)));
+    fix(
+        Topic.CHANGE,
+        "Make the changes below at the source of these generated rules:",
+        alerts(each -> each.advice().isPresent() && isGenerated(each)));
     fix(
         Topic.CHANGE,
         "Remove or relabel the duplicates:",
         alerts(each -> !each.delivery().duplicated().isEmpty()));
+  }
+
+  private static boolean isGenerated(RuleTuning rule) {
+    return GeneratedRules.obstacleTo(rule.rule()).isPresent();
+  }
+
+  private static boolean awaitsAnswer(RuleTuning rule) {
+    return rule.history().filter(RuleHistory::awaitsAnswer).isPresent();
   }
 
   private void history(HistoryStudy study) {
@@ -211,7 +229,11 @@ final class TuneTasks {
       String text =
           "Say which alerts were noise: repeat the command with --review, which asks about %s of episodes."
               .formatted(Sentences.count(groups, "group"));
-      tasks.add(Task.fix(Topic.QUESTION, groups, text));
+      String shortcut =
+          tuning.rules().stream().anyMatch(TuneTasks::awaitsAnswer)
+              ? " To take Skew's guesses as your answers, add --accept-guesses instead."
+              : "";
+      tasks.add(Task.fix(Topic.QUESTION, groups, text + shortcut));
     } else if (study.incidents().isEmpty()) {
       step("List any real incidents of that time with --incidents FILE, and repeat the command.");
     }

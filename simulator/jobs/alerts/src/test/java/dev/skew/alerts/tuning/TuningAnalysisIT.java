@@ -308,7 +308,7 @@ class TuningAnalysisIT {
   }
 
   private static Tuner.Recorded recorded(History history) {
-    return new Tuner.Recorded(history, SearchPolicy.DEFAULT, new TestCaller());
+    return new Tuner.Recorded(history, SearchPolicy.DEFAULT.acceptingGuesses(), new TestCaller());
   }
 
   /** Six hours in which a member is down once. */

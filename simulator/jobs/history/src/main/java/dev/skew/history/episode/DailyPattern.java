@@ -16,6 +16,12 @@ final class DailyPattern {
   private static final long MAX_SPAN_MILLIS = Duration.ofHours(3).toMillis();
   private static final double MIN_SHARE = 0.7;
 
+  /** A longer time of day in which no episode begins separates the hours of a group. */
+  private static final long QUIET_MILLIS = Duration.ofHours(4).toMillis();
+
+  /** So many episodes show in which hours of the day they happen. */
+  private static final int ENOUGH_FOR_HOURS = 10;
+
   private final List<RuleEpisode> all;
 
   /** The episodes of each schedule, ordered by the time of day. */
@@ -23,10 +29,11 @@ final class DailyPattern {
 
   DailyPattern(List<RuleEpisode> all) {
     this.all = all;
-    this.schedules = clusters(all).stream().filter(DailyPattern::isSchedule).toList();
+    this.schedules =
+        clusters(all, MAX_GAP_MILLIS).stream().filter(DailyPattern::isSchedule).toList();
   }
 
-  private static List<List<RuleEpisode>> clusters(List<RuleEpisode> all) {
+  private static List<List<RuleEpisode>> clusters(List<RuleEpisode> all, long maxGapMillis) {
     List<List<RuleEpisode>> clusters = new ArrayList<>();
     RuleEpisode previous = null;
     for (RuleEpisode each :
@@ -35,7 +42,7 @@ final class DailyPattern {
                 Comparator.comparingLong(
                     each -> Math.floorMod(each.onsetMillis(), DailyWindow.DAY_MILLIS)))
             .toList()) {
-      if (previous == null || millisBetween(previous, each) > MAX_GAP_MILLIS) {
+      if (previous == null || millisBetween(previous, each) > maxGapMillis) {
         clusters.add(new ArrayList<>());
       }
       clusters.get(clusters.size() - 1).add(each);
@@ -44,7 +51,7 @@ final class DailyPattern {
     boolean spansMidnight =
         previous != null
             && clusters.size() > 1
-            && millisBetween(previous, clusters.get(0).get(0)) <= MAX_GAP_MILLIS;
+            && millisBetween(previous, clusters.get(0).get(0)) <= maxGapMillis;
     if (spansMidnight) {
       List<RuleEpisode> morning = clusters.remove(0);
       clusters.get(clusters.size() - 1).addAll(morning);
@@ -52,9 +59,38 @@ final class DailyPattern {
     return clusters;
   }
 
-  /** How far apart the times of day are at which two episodes begin. */
-  static long millisApartInDay(RuleEpisode one, RuleEpisode other) {
-    return Math.min(millisBetween(one, other), millisBetween(other, one));
+  /** The hours in which some episodes begin; none if they begin around the clock. */
+  static List<DailyWindow> hoursOf(List<RuleEpisode> episodes) {
+    return clusters(episodes, QUIET_MILLIS).stream()
+        .filter(each -> spanMillis(each) + QUIET_MILLIS < DailyWindow.DAY_MILLIS)
+        .map(DailyPattern::windowOf)
+        .toList();
+  }
+
+  /** The few episodes that begin far from the hours to which many others keep. */
+  static List<RuleEpisode> atUnusualHours(List<RuleEpisode> episodes) {
+    List<RuleEpisode> unusual = new ArrayList<>();
+    long usualMillis = 0;
+    for (List<RuleEpisode> each : clusters(episodes, QUIET_MILLIS)) {
+      if (each.size() < EpisodeGroup.MIN_RECURRING) {
+        unusual.addAll(each);
+      } else {
+        usualMillis += spanMillis(each);
+      }
+    }
+    boolean hasUsualHours =
+        episodes.size() - unusual.size() >= ENOUGH_FOR_HOURS
+            && 2 * usualMillis <= DailyWindow.DAY_MILLIS;
+    return hasUsualHours ? unusual : List.of();
+  }
+
+  private static long spanMillis(List<RuleEpisode> cluster) {
+    return millisBetween(cluster.get(0), cluster.get(cluster.size() - 1));
+  }
+
+  private static DailyWindow windowOf(List<RuleEpisode> cluster) {
+    return DailyWindow.around(
+        cluster.get(0).onsetMillis(), cluster.get(cluster.size() - 1).onsetMillis());
   }
 
   private static long millisBetween(RuleEpisode earlierInDay, RuleEpisode laterInDay) {
@@ -74,7 +110,7 @@ final class DailyPattern {
                             / DailyWindow.DAY_MILLIS))
             .distinct()
             .summaryStatistics();
-    return millisBetween(first, cluster.get(cluster.size() - 1)) <= MAX_SPAN_MILLIS
+    return spanMillis(cluster) <= MAX_SPAN_MILLIS
         && days.getCount() >= EpisodeGroup.MIN_RECURRING
         && 2 * days.getCount() > days.getMax() - days.getMin();
   }
@@ -90,11 +126,6 @@ final class DailyPattern {
 
   /** Present if there is exactly one schedule. */
   Optional<DailyWindow> window() {
-    if (schedules.size() != 1) {
-      return Optional.empty();
-    }
-    List<RuleEpisode> only = schedules.get(0);
-    return Optional.of(
-        DailyWindow.around(only.get(0).onsetMillis(), only.get(only.size() - 1).onsetMillis()));
+    return schedules.size() == 1 ? Optional.of(windowOf(schedules.get(0))) : Optional.empty();
   }
 }

@@ -4,6 +4,7 @@ import dev.skew.history.backtest.RuleResult;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.rule.ValueUnit;
 import dev.skew.kernel.text.Listing;
+import dev.skew.kernel.text.YamlText;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeText;
 import dev.skew.rehearse.meter.Sentences;
@@ -28,10 +29,7 @@ final class GroupText {
     group.label().map(each -> "on " + each).ifPresent(parts::add);
     group
         .daily()
-        .map(
-            each ->
-                "%s, beginning between %s and %s UTC"
-                    .formatted(days(group, result), each.from(), each.to()))
+        .map(each -> days(group, result) + ", beginning " + hours(List.of(each)))
         .ifPresent(parts::add);
     return String.join(" ", parts);
   }
@@ -79,14 +77,9 @@ final class GroupText {
 
   private static String placeOf(EpisodeGroup group, RuleResult result) {
     if (group.isRecurring()) {
-      List<RuleEpisode> all = group.episodes();
-      String place = placeAndTime(group, result);
-      return place.isEmpty()
-          ? "from %s to %s UTC"
-              .formatted(
-                  TimeText.minute(all.get(0).range().fromMillis()),
-                  TimeText.minute(all.get(all.size() - 1).range().fromMillis()))
-          : place;
+      GroupExtent extent = GroupExtent.of(group);
+      String days = group.daily().isPresent() ? days(group, result) : period(group);
+      return "%s %s, beginning %s".formatted(labels(extent), days, hours(extent.hours())).strip();
     }
     return group.episodes().stream()
         .map(
@@ -96,5 +89,37 @@ final class GroupText {
                     + " UTC"
                     + (each.series().isEmpty() ? "" : " on " + each.series()))
         .collect(Collectors.joining(" and "));
+  }
+
+  private static String period(EpisodeGroup group) {
+    List<RuleEpisode> all = group.episodes();
+    return "from %s to %s"
+        .formatted(
+            TimeText.minute(all.get(0).range().fromMillis()),
+            TimeText.minute(all.get(all.size() - 1).range().fromMillis()));
+  }
+
+  /** For example, {@code on job="shop" and host="a" or "b" and any pod}; may be empty. */
+  private static String labels(GroupExtent extent) {
+    List<String> terms = new ArrayList<>();
+    extent.shared().forEach((name, value) -> terms.add(name + "=" + YamlText.json(value)));
+    extent
+        .listed()
+        .map(
+            each ->
+                each.values().stream()
+                    .map(YamlText::json)
+                    .collect(Collectors.joining(" or ", each.name() + "=", "")))
+        .ifPresent(terms::add);
+    extent.unlimited().forEach(name -> terms.add("any " + name));
+    return terms.isEmpty() ? "" : "on " + String.join(" and ", terms);
+  }
+
+  private static String hours(List<DailyWindow> windows) {
+    return windows.isEmpty()
+        ? "at any time of day"
+        : windows.stream()
+            .map(each -> "between " + each.from() + " and " + each.to())
+            .collect(Collectors.joining(" or ", "", " UTC"));
   }
 }

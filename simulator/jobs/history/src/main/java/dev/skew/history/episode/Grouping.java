@@ -61,7 +61,17 @@ record Grouping(LabelPattern labels, double cut) {
   List<EpisodeGroup> coarse(List<RuleEpisode> episodes) {
     Predicate<List<RuleEpisode>> isDistinct =
         own -> own.size() >= DISTINCT_SHARE * episodes.size() || new DailyPattern(own).isRegular();
-    return byPlace(episodes, isDistinct).flatMap(this::usualAndOutliers).toList();
+    return byPlace(episodes, isDistinct)
+        .flatMap(Grouping::byUsualHours)
+        .flatMap(this::usualAndOutliers)
+        .toList();
+  }
+
+  private static Stream<EpisodeGroup> byUsualHours(EpisodeGroup group) {
+    List<RuleEpisode> unusual = DailyPattern.atUnusualHours(group.episodes());
+    List<RuleEpisode> usual =
+        group.episodes().stream().filter(each -> !unusual.contains(each)).toList();
+    return unusual.isEmpty() ? Stream.of(group) : Stream.of(group.with(usual), group.with(unusual));
   }
 
   /** Takes the test of whether the episodes of a label value get a group of their own. */

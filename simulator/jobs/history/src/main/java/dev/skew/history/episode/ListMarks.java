@@ -9,34 +9,39 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The marks that a list of incidents makes clear. Episodes that keep happening outside incidents
- * are <em>routine</em>, and one of them that falls into an incident is a coincidence.
+ * The marks that a list of incidents makes clear, or suggests. Episodes that keep happening outside
+ * incidents are <em>routine</em>, and one of them that falls into an incident may be a coincidence.
  */
 final class ListMarks {
 
   /** A longer episode at an irregular time may be a warning that someone heeded. */
   private static final long BRIEF_MILLIS = Duration.ofHours(1).toMillis();
 
-  /** So many episodes show in which hours of the day a routine happens. */
-  private static final int ENOUGH_FOR_HOURS = 10;
+  /** If routine is less likely than this to begin in an incident, it is hardly a coincidence. */
+  private static final double MAX_CHANCE = 0.1;
 
-  private static final long NEARBY_MILLIS = Duration.ofHours(3).toMillis();
-
+  private final TimeRange history;
   private final Grouping grouping;
   private final Predicate<RuleEpisode> isAnsweredAsWanted;
   private final IdentityHashMap<RuleEpisode, List<Episode>> incidents =
       new IdentityHashMap<>(); // never iterated
   private final List<EpisodeGroup> routines;
+  private final List<RuleEpisode> atUnusualHours;
 
   ListMarks(
+      TimeRange history,
       List<EpisodeGroup> groups,
       Grouping grouping,
       IncidentLinks links,
       Predicate<RuleEpisode> isAnsweredAsWanted) {
+    this.history = history;
     this.grouping = grouping;
     this.isAnsweredAsWanted = isAnsweredAsWanted;
     groups.forEach(group -> group.episodes().forEach(each -> incidents.put(each, links.of(each))));
     this.routines = groups.stream().filter(this::isRoutine).toList();
+    this.atUnusualHours =
+        DailyPattern.atUnusualHours(
+            groups.stream().flatMap(each -> each.episodes().stream()).toList());
   }
 
   private boolean isRoutine(EpisodeGroup group) {
@@ -53,34 +58,37 @@ final class ListMarks {
     return 2 * inside >= group.episodes().size();
   }
 
-  private List<Episode> incidentsOf(RuleEpisode episode) {
+  /** The listed incidents that an episode may be about. */
+  List<Episode> incidentsOf(RuleEpisode episode) {
     return incidents.getOrDefault(episode, List.of());
   }
 
-  /** Whether an episode is in an incident, and nothing shows if that is a coincidence. */
-  boolean isInDoubt(RuleEpisode episode) {
-    return !incidentsOf(episode).isEmpty() && (!isRoutine(episode) || isAtUnusualHour(episode));
-  }
-
-  /** Whether there is much routine, and none of it begins near the time of day of an episode. */
-  private boolean isAtUnusualHour(RuleEpisode episode) {
-    List<RuleEpisode> outside =
-        routines.stream()
-            .flatMap(each -> each.episodes().stream())
-            .filter(each -> incidentsOf(each).isEmpty())
-            .toList();
-    return outside.size() >= ENOUGH_FOR_HOURS
-        && outside.stream()
-            .allMatch(each -> DailyPattern.millisApartInDay(each, episode) > NEARBY_MILLIS);
-  }
-
-  /** Present if the episode clearly belongs to incidents. */
+  /** Present if the episode clearly belongs to incidents, or probably does. */
   Optional<MarkedEpisode> asWanted(RuleEpisode episode, EpisodeGroup group) {
     List<Episode> linked = incidentsOf(episode);
-    List<Episode> own =
+    List<Episode> clear =
         linked.isEmpty() || (isMostlyInIncidents(group) && !isLikeRoutine(episode))
             ? linked
             : linked.stream().filter(Episode::namesAlerts).toList();
+    return clear.isEmpty()
+        ? belongingTo(
+            linked.stream().filter(each -> isProbable(each, group)).toList(),
+            episode,
+            MarkedEpisode.Source.GUESS)
+        : belongingTo(clear, episode, MarkedEpisode.Source.INCIDENTS);
+  }
+
+  /** Whether an incident is scoped to the alert, and neither a schedule nor chance explains it. */
+  private boolean isProbable(Episode incident, EpisodeGroup group) {
+    double chance =
+        (double) group.episodes().size()
+            * (double) incident.window().millis()
+            / (double) history.millis();
+    return !incident.scope().isEmpty() && !group.isRegular() && chance < MAX_CHANCE;
+  }
+
+  private Optional<MarkedEpisode> belongingTo(
+      List<Episode> own, RuleEpisode episode, MarkedEpisode.Source source) {
     if (own.isEmpty()) {
       return Optional.empty();
     }
@@ -96,7 +104,7 @@ final class ListMarks {
         new MarkedEpisode(
             episode,
             isWarning ? Mark.EARLY_WARNING : Mark.REAL,
-            MarkedEpisode.Source.INCIDENTS,
+            source,
             own,
             isEarlier && !isWarning));
   }
@@ -116,10 +124,12 @@ final class ListMarks {
         .anyMatch(each -> each.isPlacedLike(episode) && grouping.isWithin(each, peak, millis));
   }
 
-  /** Whether an episode is routine, or no larger than a routine of its series. */
-  boolean isRoutine(RuleEpisode episode) {
-    return routines.stream()
-        .filter(each -> each.label().map(value -> value.matches(episode.series())).orElse(true))
-        .anyMatch(each -> grouping.isWithin(each, episode.peak(), episode.durationMillis()));
+  /** Whether an episode is outside incidents, at a usual hour, and no larger than a routine. */
+  boolean suggestsNoise(RuleEpisode episode) {
+    return incidentsOf(episode).isEmpty()
+        && !atUnusualHours.contains(episode)
+        && routines.stream()
+            .filter(each -> each.label().map(value -> value.matches(episode.series())).orElse(true))
+            .anyMatch(each -> grouping.isWithin(each, episode.peak(), episode.durationMillis()));
   }
 }

@@ -7,7 +7,8 @@ import dev.skew.observe.time.TimeRanges;
 import dev.skew.observe.time.TimeText;
 import dev.skew.rehearse.meter.Sentences;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -33,6 +34,8 @@ public record MarkedEpisode(
   /** Where a mark comes from. */
   public enum Source implements Keyword {
     INCIDENTS,
+    /** The list of incidents suggests the mark. It counts in scores, but permits no edit. */
+    GUESS,
     ANSWER,
     NONE
   }
@@ -41,9 +44,20 @@ public record MarkedEpisode(
     return new MarkedEpisode(episode, mark, source, List.of(), /* beganAsUsual= */ false);
   }
 
-  /** Only noise may be silenced. */
+  public boolean isGuess() {
+    return source == Source.GUESS;
+  }
+
+  /** The episode after the team has agreed to whatever the list of incidents suggests. */
+  public MarkedEpisode accepted() {
+    return isGuess()
+        ? new MarkedEpisode(episode, mark, Source.INCIDENTS, incidents, beganAsUsual)
+        : this;
+  }
+
+  /** Only what the team has called noise may be silenced. */
   public boolean isProtected() {
-    return mark != Mark.NOISE;
+    return mark != Mark.NOISE || isGuess();
   }
 
   /** The time in which an alert tells of it. */
@@ -115,10 +129,16 @@ public record MarkedEpisode(
 
   /** For example, {@code 1 real episode and 3 undecided episodes}. */
   public static String count(List<MarkedEpisode> episodes) {
-    Map<Mark, Integer> counts = new EnumMap<>(Mark.class);
-    episodes.forEach(each -> counts.merge(each.mark, 1, Integer::sum));
+    Map<String, Integer> counts = new LinkedHashMap<>();
+    episodes.stream()
+        .sorted(Comparator.comparing(MarkedEpisode::mark))
+        .forEach(each -> counts.merge(each.noun(), 1, Integer::sum));
     return counts.entrySet().stream()
-        .map(each -> Sentences.count(each.getValue(), each.getKey().noun()))
+        .map(each -> Sentences.count(each.getValue(), each.getKey()))
         .collect(Collectors.joining(" and "));
+  }
+
+  private String noun() {
+    return mark == Mark.NOISE && isGuess() ? "presumably noisy episode" : mark.noun();
   }
 }

@@ -14,15 +14,18 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Marks the episodes of rules. An answer about one episode counts first, then a listed incident
- * that clearly belongs to it, then an answer about episodes like it, and last its being routine.
+ * that belongs to it, then an answer about episodes like it, and last the guess that routine is
+ * noise. In a listed incident, only an answer about that one episode makes it noise.
  */
 public final class Marking {
 
@@ -57,10 +60,18 @@ public final class Marking {
         && backtest.history().range().includes(answered.range().fromMillis());
   }
 
-  private static boolean isListed(Episode answered, Episodes listed) {
+  private boolean isListed(Episode answered, Episodes listed) {
+    Map<String, String> labels = new TreeMap<>();
+    answered.scope().forEach(each -> labels.put(each.name(), each.value()));
+    Labels external = backtest.history().settings().externalLabels();
+    List<Labels> alerts =
+        backtest.results().stream()
+            .filter(each -> answered.scope().get(0).matches(each.rule().name()))
+            .map(each -> ScopeLabels.of(each.rule(), external).complete(Labels.of(labels)))
+            .toList();
     return listed.harmful().stream()
-        .anyMatch(
-            each -> each.scope().isEmpty() && each.window().millisWithin(answered.range()) > 0);
+        .filter(each -> each.window().millisWithin(answered.range()) > 0)
+        .anyMatch(each -> alerts.stream().anyMatch(each::concerns));
   }
 
   /** All incidents, of which each rule has some. */
@@ -68,11 +79,11 @@ public final class Marking {
     return incidents;
   }
 
-  /** Marks the firings that the backtest found. */
+  /** Marks the firings that the backtest found. Those of an untested rule mean nothing. */
   public RuleMarks of(RuleResult result) {
     return of(
         result,
-        result.rule().isHeartbeat() ? List.of() : result.firings(),
+        (result.rule().isHeartbeat() || result.tested().isEmpty()) ? List.of() : result.firings(),
         RuleLimit.in(result.rule().expression()));
   }
 
@@ -157,7 +168,11 @@ public final class Marking {
       List<Episode> listed = backtest.history().incidents().harmful();
       this.list =
           new ListMarks(
-              groups, grouping, new IncidentLinks(listed, scope), this::isAnsweredAsWanted);
+              backtest.history().range(),
+              groups,
+              grouping,
+              new IncidentLinks(listed, scope),
+              this::isAnsweredAsWanted);
       this.doesListSpeak =
           isListComplete
               || listed.stream()
@@ -182,21 +197,22 @@ public final class Marking {
     }
 
     private MarkedEpisode mark(RuleEpisode episode, EpisodeGroup group) {
+      List<Episode> listed = list.incidentsOf(episode);
       return answered(episode, /* isAboutOne= */ true)
           .or(() -> list.asWanted(episode, group))
           .or(
               () ->
                   answered(episode, /* isAboutOne= */ false)
-                      .filter(each -> each.mark() != Mark.NOISE || !list.isInDoubt(episode)))
+                      .filter(each -> each.mark() != Mark.NOISE || listed.isEmpty()))
           .orElseGet(
               () ->
-                  doesListSpeak && list.isRoutine(episode) && !list.isInDoubt(episode)
-                      ? MarkedEpisode.of(episode, Mark.NOISE, MarkedEpisode.Source.INCIDENTS)
+                  doesListSpeak && list.suggestsNoise(episode)
+                      ? MarkedEpisode.of(episode, Mark.NOISE, MarkedEpisode.Source.GUESS)
                       : new MarkedEpisode(
                           episode,
                           Mark.UNDECIDED,
                           MarkedEpisode.Source.NONE,
-                          list.isInDoubt(episode) ? links.of(episode) : List.of(),
+                          listed,
                           /* beganAsUsual= */ false));
     }
 

@@ -30,7 +30,7 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the undecided episodes of a rule into questions. */
+/** Turns the undecided episodes of a rule, and the guesses about the others, into questions. */
 public final class Questions {
 
   /** A review is short. The other groups are asked about once these are decided. */
@@ -55,18 +55,28 @@ public final class Questions {
     this.sign = limit.map(RuleLimit::sign).orElse(1);
   }
 
-  /** Takes the false pages of the rule. */
-  public List<Question> about(RuleMarks marks, List<FalsePage> pages) {
-    record Weighed(EpisodeGroup group, int pages) {}
-    return marks.groupsOf(Mark.UNDECIDED).stream()
-        .map(group -> new Weighed(group, pagesOf(group, pages)))
+  /**
+   * Returns the questions about a rule.
+   *
+   * @param pages its false pages
+   * @param mayNeedEdit whether the rule may be too noisy; otherwise no guess needs to be confirmed
+   */
+  public List<Question> about(RuleMarks marks, List<FalsePage> pages, boolean mayNeedEdit) {
+    record Weighed(OpenGroup open, int pages) {}
+    return marks.openGroups().stream()
+        .filter(each -> mayNeedEdit || each.guess() == Mark.UNDECIDED)
+        .map(each -> new Weighed(each, pagesOf(each, pages)))
         .sorted(Comparator.comparingInt(each -> -each.pages()))
         .limit(MAX_PER_RULE)
-        .map(each -> question(each.group(), each.pages(), marks))
+        .map(each -> question(each.open(), each.pages(), marks))
         .toList();
   }
 
-  private static int pagesOf(EpisodeGroup group, List<FalsePage> pages) {
+  private static int pagesOf(OpenGroup open, List<FalsePage> pages) {
+    EpisodeGroup group = open.group();
+    if (open.guess().isWanted()) {
+      return group.episodes().size(); // Their pages are not among the false ones.
+    }
     Set<Firing> firings = Collections.newSetFromMap(new IdentityHashMap<>());
     group.episodes().forEach(each -> firings.addAll(each.firings()));
     return (int)
@@ -75,31 +85,41 @@ public final class Questions {
             .count();
   }
 
-  private Question question(EpisodeGroup group, int pages, RuleMarks marks) {
+  private Question question(OpenGroup open, int pages, RuleMarks marks) {
+    EpisodeGroup group = open.group();
     List<TimeRange> times = group.episodes().stream().map(RuleEpisode::range).toList();
     Map<Mark, List<Answer>> answers = new EnumMap<>(Mark.class);
-    List<RuleEpisode> larger = marks.largerThan(group);
-    List<Episode> incidents = marks.incidentsOf(group);
+    List<RuleEpisode> others = marks.apartFrom(group);
     for (Mark mark : List.of(Mark.REAL, Mark.EARLY_WARNING, Mark.NOISE)) {
-      Answer general = aboutAllLike(group, mark);
-      answers.put(
-          mark,
-          group.isRecurring()
-                  && incidents.isEmpty()
-                  && larger.stream().noneMatch(each -> general.isAbout(each, sign))
-              ? List.of(general)
-              : group.episodes().stream().map(each -> aboutOnly(each, mark)).toList());
+      answers.put(mark, answers(open, mark, others));
     }
+    RuleEpisode largest = marks.largestOf(group);
     return new Question(
         result.rule(),
         GroupText.of(group, result, sign, backtest.unitOf(result.rule()))
             + GroupText.tier(withTier(Labels.EMPTY))
-            + GroupText.during(incidents),
+            + GroupText.during(open.incidents()),
+        Optional.of(open.guess()).filter(each -> each != Mark.UNDECIDED),
         times,
         pages,
         pagerTitles(new TimeRanges(times)),
-        example(marks.largestOf(group)),
+        example(largest, marks.incidentsConcerning(largest)),
         answers);
+  }
+
+  /**
+   * Entries for a pattern, if it fits none of some other episodes, or else one for each episode.
+   */
+  private List<Answer> answers(OpenGroup open, Mark mark, List<RuleEpisode> others) {
+    EpisodeGroup group = open.group();
+    if (group.isRecurring() && open.incidents().isEmpty()) {
+      List<Answer> general = aboutAllLike(group, mark);
+      if (general.stream()
+          .noneMatch(answer -> others.stream().anyMatch(each -> answer.isAbout(each, sign)))) {
+        return general;
+      }
+    }
+    return group.episodes().stream().map(each -> aboutOnly(each, mark)).toList();
   }
 
   private List<String> pagerTitles(TimeRanges times) {
@@ -131,28 +151,36 @@ public final class Questions {
         Answer.Likeness.ANY);
   }
 
+  private List<Answer> aboutAllLike(EpisodeGroup group, Mark mark) {
+    GroupExtent extent = GroupExtent.of(group);
+    List<Answer> answers = new ArrayList<>();
+    for (Labels labels : extent.labelsOfEntries()) {
+      for (Optional<DailyWindow> starts : extent.hoursOfEntries()) {
+        Answer.Likeness likeness = likeness(group, mark, starts);
+        answers.add(
+            new Answer(result.rule().name(), mark, withTier(labels), Optional.empty(), likeness));
+      }
+    }
+    return answers;
+  }
+
   /**
    * What is smaller than noise is noise too, but what is smaller than a real episode may not be
    * real.
    */
-  private Answer aboutAllLike(EpisodeGroup group, Mark mark) {
+  private Answer.Likeness likeness(EpisodeGroup group, Mark mark, Optional<DailyWindow> starts) {
     LongSummaryStatistics millis = group.durations();
     OptionalDouble worst = bound(group.peaks().getMax(), SLACK);
     OptionalDouble mildest =
         mark == Mark.NOISE ? OptionalDouble.empty() : bound(group.peaks().getMin(), -SLACK);
-    Answer.Likeness likeness =
-        new Answer.Likeness(
-            group.daily(),
-            mark == Mark.NOISE
-                ? Optional.empty()
-                : Optional.of(Duration.ofMinutes((long) ((1 - SLACK) * millis.getMin() / 60_000))),
-            Optional.of(
-                Duration.ofMinutes((long) Math.ceil((1 + SLACK) * millis.getMax() / 60_000))),
-            sign > 0 ? mildest : worst,
-            sign > 0 ? worst : mildest);
-    Labels labels =
-        group.label().map(each -> Labels.of(each.name(), each.value())).orElse(Labels.EMPTY);
-    return new Answer(result.rule().name(), mark, withTier(labels), Optional.empty(), likeness);
+    return new Answer.Likeness(
+        starts,
+        mark == Mark.NOISE
+            ? Optional.empty()
+            : Optional.of(Duration.ofMinutes((long) ((1 - SLACK) * millis.getMin() / 60_000))),
+        Optional.of(Duration.ofMinutes((long) Math.ceil((1 + SLACK) * millis.getMax() / 60_000))),
+        sign > 0 ? mildest : worst,
+        sign > 0 ? worst : mildest);
   }
 
   /** A round value beyond a peak, by up to a share of its distance from the threshold. */
@@ -179,7 +207,7 @@ public final class Questions {
         : labels;
   }
 
-  private Question.Example example(RuleEpisode episode) {
+  private Question.Example example(RuleEpisode episode, List<Episode> incidents) {
     long context = Math.max(MIN_CONTEXT_MILLIS, episode.durationMillis());
     TimeRange whole = backtest.history().range();
     long from = Math.max(episode.onsetMillis() - context, whole.fromMillis());
@@ -207,7 +235,18 @@ public final class Questions {
         first,
         step,
         values,
-        limit.map(RuleLimit::value).orElse(null));
+        limit.map(RuleLimit::value).orElse(null),
+        within(new TimeRange(first, to), incidents));
+  }
+
+  private static List<Question.Incident> within(TimeRange shown, List<Episode> incidents) {
+    return incidents.stream()
+        .filter(each -> each.range().millisWithin(shown) > 0)
+        .map(
+            each ->
+                new Question.Incident(
+                    each.range().fromMillis(), each.range().toMillis(), each.title()))
+        .toList();
   }
 
   private void fill(

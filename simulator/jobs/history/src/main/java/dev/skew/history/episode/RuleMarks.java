@@ -11,9 +11,11 @@ import dev.skew.observe.telemetry.LabelMatcher;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.observe.time.TimeRanges;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,36 +82,70 @@ public final class RuleMarks {
     return episodes.stream().filter(each -> each.mark().isWanted()).toList();
   }
 
+  /** The episodes that the team has called noise, which are all that an edit may remove. */
+  public List<MarkedEpisode> confirmedNoise() {
+    return episodes.stream().filter(each -> !each.isProtected()).toList();
+  }
+
+  /** The episodes that only a guess calls noise. */
+  public List<MarkedEpisode> presumedNoise() {
+    return with(Mark.NOISE).stream().filter(MarkedEpisode::isGuess).toList();
+  }
+
+  public RuleMarks withGuessesAccepted() {
+    return new RuleMarks(
+        result, scope, listed, episodes.stream().map(MarkedEpisode::accepted).toList(), grouping);
+  }
+
   public LabelPattern labels() {
     return grouping.labels();
   }
 
-  /** Episodes that may belong to an incident are kept apart from the others. */
-  List<EpisodeGroup> groupsOf(Mark mark) {
-    return Stream.of(true, false)
-        .map(
-            isOutside ->
-                with(mark).stream().filter(each -> each.incidents().isEmpty() == isOutside))
-        .flatMap(part -> grouping.coarse(part.map(MarkedEpisode::episode).toList()).stream())
-        .toList();
+  /** The undecided and the guessed episodes. Each incident has its own group. */
+  List<OpenGroup> openGroups() {
+    record Kind(Mark guess, List<Episode> incidents) {}
+    Map<Kind, List<MarkedEpisode>> byKind =
+        episodes.stream()
+            .filter(each -> each.mark() == Mark.UNDECIDED || each.isGuess())
+            .collect(
+                Collectors.groupingBy(
+                    each -> new Kind(each.mark(), each.incidents()),
+                    LinkedHashMap::new,
+                    Collectors.toList()));
+    List<OpenGroup> open = new ArrayList<>();
+    byKind.forEach(
+        (kind, own) ->
+            groupsOf(own)
+                .forEach(each -> open.add(new OpenGroup(each, kind.guess, kind.incidents))));
+    return open;
   }
 
-  /** The incidents that the undecided episodes of a group may belong to. */
-  List<Episode> incidentsOf(EpisodeGroup group) {
-    return with(Mark.UNDECIDED).stream()
-        .filter(each -> !each.incidents().isEmpty() && group.episodes().contains(each.episode()))
-        .flatMap(each -> each.incidents().stream())
-        .distinct()
-        .toList();
+  private List<EpisodeGroup> groupsOf(List<MarkedEpisode> some) {
+    return grouping.coarse(some.stream().map(MarkedEpisode::episode).toList());
   }
 
-  /** The episodes that are not known to be noise, and are larger than all of a group. */
-  List<RuleEpisode> largerThan(EpisodeGroup group) {
-    double largest = group.episodes().stream().mapToDouble(grouping::areaOf).max().orElseThrow();
+  /**
+   * The other episodes, which an answer about the pattern of a group must not fit. A coincidence
+   * with an incident is part of the pattern, unless it is larger than the whole group.
+   */
+  List<RuleEpisode> apartFrom(EpisodeGroup group) {
+    Set<RuleEpisode> own = Set.copyOf(group.episodes()); // never iterated
+    double largest = grouping.areaOf(largestOf(group));
     return episodes.stream()
-        .filter(MarkedEpisode::isProtected)
+        .filter(each -> each.isProtected() && !own.contains(each.episode()))
+        .filter(
+            each ->
+                each.mark().isWanted()
+                    || each.incidents().isEmpty()
+                    || grouping.areaOf(each.episode()) > largest)
         .map(MarkedEpisode::episode)
-        .filter(each -> grouping.areaOf(each) > largest)
+        .toList();
+  }
+
+  /** The incidents whose scope allows the alert of an episode. */
+  List<Episode> incidentsConcerning(RuleEpisode episode) {
+    return listed.harmful().stream()
+        .filter(each -> each.concerns(scope.complete(episode.alert())))
         .toList();
   }
 
@@ -117,12 +153,13 @@ public final class RuleMarks {
     return Collections.max(group.episodes(), Comparator.comparingDouble(grouping::areaOf));
   }
 
-  /** The undecided episodes that are part of a pattern, or else those that are not. */
-  public List<MarkedEpisode> undecided(boolean isRecurring) {
+  /** The presumed noise, and the undecided episodes that recur outside incidents. */
+  public List<MarkedEpisode> possibleNoise() {
     Set<RuleEpisode> selected =
-        groupsOf(Mark.UNDECIDED).stream()
-            .filter(each -> (each.isRecurring() && incidentsOf(each).isEmpty()) == isRecurring)
-            .flatMap(each -> each.episodes().stream())
+        openGroups().stream()
+            .filter(each -> each.incidents().isEmpty())
+            .filter(each -> each.guess() == Mark.NOISE || each.group().isRecurring())
+            .flatMap(each -> each.group().episodes().stream())
             .collect(Collectors.toSet());
     return episodes.stream().filter(each -> selected.contains(each.episode())).toList();
   }
@@ -130,7 +167,7 @@ public final class RuleMarks {
   /** What most of the episodes with a mark have in common, if that is a label or a time of day. */
   public Optional<String> patternOf(Mark mark) {
     int all = with(mark).size();
-    return groupsOf(mark).stream()
+    return groupsOf(with(mark)).stream()
         .filter(each -> each.isRecurring() && 2 * each.episodes().size() > all)
         .map(each -> GroupText.placeAndTime(each, result))
         .filter(each -> !each.isEmpty())

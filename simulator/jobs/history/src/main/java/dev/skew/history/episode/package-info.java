@@ -11,7 +11,8 @@
  *
  * <p>Overlap in time is not enough: an alert that fires during every nightly backup has not caught
  * an incident that happened on one of those nights. Nor is an episode noise merely because no
- * incident is listed for it. What stays undecided becomes a question to the team.
+ * incident is listed for it. What is undecided or only guessed becomes a question to the team, and
+ * no edit removes it before the answer.
  */
 @NullMarked
 package dev.skew.history.episode;

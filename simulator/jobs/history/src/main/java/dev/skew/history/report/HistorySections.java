@@ -1,5 +1,6 @@
 package dev.skew.history.report;
 
+import dev.skew.history.episode.Mark;
 import dev.skew.history.episode.MarkedEpisode;
 import dev.skew.history.overlay.Overlay;
 import dev.skew.history.overlay.RuleResponse;
@@ -218,11 +219,17 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
         study.questions().stream()
             .map(
                 each ->
-                    Row.of(each.rule().name(), Integer.toString(each.pages()), each.description()))
+                    Row.of(
+                        each.rule().name(),
+                        Integer.toString(each.pages()),
+                        each.guess().map(Mark::label).orElse("none"),
+                        each.description()))
             .toList();
     return Section.of(
             "Episodes to review",
-            QUESTIONS.unless(isDetailed).table(List.of("alert", "pages", "episodes"), rows))
+            QUESTIONS
+                .unless(isDetailed)
+                .table(List.of("alert", "pages", "guess", "episodes"), rows))
         .counting(rows, "group");
   }
 

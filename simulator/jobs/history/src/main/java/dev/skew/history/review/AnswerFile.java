@@ -28,6 +28,9 @@ public record AnswerFile(Path path) {
   private static final Answer TRIAL_ENTRY =
       new Answer("-", Mark.NOISE, Labels.EMPTY, Optional.empty(), Answer.Likeness.ANY);
 
+  /** The text of the file before and after an answer was added. */
+  public record Change(String before, String after) {}
+
   /** None if the file does not exist. */
   public List<Answer> answers() {
     return answersIn(text());
@@ -40,13 +43,25 @@ public record AnswerFile(Path path) {
   }
 
   /** Adds those answers that the file lacks, and creates it if necessary. */
-  public void append(String description, List<Answer> answers) {
+  public Change append(String description, List<Answer> answers) {
     String text = text();
     List<Answer> known = answersIn(text);
     List<Answer> added = answers.stream().filter(each -> !known.contains(each)).distinct().toList();
-    if (!added.isEmpty()) {
-      OutputFile.replace(path, extended(text, description, added));
+    if (added.isEmpty()) {
+      return new Change(text, text);
     }
+    String extended = extended(text, description, added);
+    OutputFile.replace(path, extended);
+    return new Change(text, extended);
+  }
+
+  /** Takes back the latest change. Returns false if someone has edited the file since. */
+  public boolean undo(Change change) {
+    if (!text().equals(change.after)) {
+      return false;
+    }
+    OutputFile.replace(path, change.before.isBlank() ? AnswerWriter.FILE_START : change.before);
+    return true;
   }
 
   private String text() {

@@ -45,13 +45,18 @@ public final class TextChart {
     }
     String margin = " ".repeat(width + 1);
     lines.add(margin + "+" + timeAxis());
+    boolean hasIncidents = !example.incidents().isEmpty();
+    if (hasIncidents) {
+      lines.add((margin + " " + incidentMarks()).stripTrailing());
+    }
     lines.add(
-        "%s %s to %s UTC   ^ firing%s"
+        "%s %s to %s UTC   ^ firing%s%s"
             .formatted(
                 margin,
                 TimeText.minute(example.fromMillis()),
                 TimeText.minute(millisAt(example.values().size() - 1)),
-                example.threshold() == null ? "" : "   . threshold"));
+                example.threshold() == null ? "" : "   . threshold",
+                hasIncidents ? "   = incident" : ""));
     return lines;
   }
 
@@ -81,15 +86,27 @@ public final class TextChart {
 
   private String timeAxis() {
     return IntStream.range(0, COLUMNS)
-        .mapToObj(column -> isFiring(column) ? "^" : "-")
+        .mapToObj(
+            column ->
+                overlaps(column, example.firingFromMillis(), example.firingToMillis()) ? "^" : "-")
         .collect(Collectors.joining());
   }
 
-  private boolean isFiring(int column) {
+  private String incidentMarks() {
+    return IntStream.range(0, COLUMNS)
+        .mapToObj(column -> isInIncident(column) ? "=" : " ")
+        .collect(Collectors.joining());
+  }
+
+  private boolean isInIncident(int column) {
+    return example.incidents().stream()
+        .anyMatch(each -> overlaps(column, each.fromMillis(), each.toMillis()));
+  }
+
+  private boolean overlaps(int column, long fromMillis, long toMillis) {
     TimeRange times = new TimeRange(millisAt(firstIndex(column)), millisAt(endIndex(column)));
-    return times.includes(example.firingFromMillis())
-        || times.millisWithin(new TimeRange(example.firingFromMillis(), example.firingToMillis()))
-            > 0;
+    return times.includes(fromMillis)
+        || times.millisWithin(new TimeRange(fromMillis, toMillis)) > 0;
   }
 
   private int firstIndex(int column) {

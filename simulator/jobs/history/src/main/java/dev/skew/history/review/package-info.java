@@ -1,6 +1,6 @@
 /**
- * The review of undecided episodes: the file in which a team keeps its answers, and the text chart
- * of a question.
+ * The review of episodes: the file in which a team keeps its answers, and the text chart of a
+ * question.
  */
 @NullMarked
 package dev.skew.history.review;

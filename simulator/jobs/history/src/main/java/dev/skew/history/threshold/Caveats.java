@@ -183,7 +183,7 @@ record Caveats(RuleContext context, NoiseEdits edits) {
     return atMillis < startMillis ? distance + " ahead" : "after " + distance;
   }
 
-  /** The incidents in which the rule began to fire just as in its noise. */
+  /** The incidents in which the rule had an episode that the team called noise. */
   private Optional<String> coincidences(Trial trial) {
     List<MarkedEpisode> noise = context.marks().with(Mark.NOISE);
     TimeRanges firing = trial.result().firingTimes();
@@ -194,7 +194,7 @@ record Caveats(RuleContext context, NoiseEdits edits) {
             .map(Episode::description)
             .toList();
     return Optional.of(
-            "it no longer fires in %s, where it looked like its noise; if that was its incident, add its alertname to the scope"
+            "it no longer fires in %s, where its episode is marked as noise"
                 .formatted(Listing.of(incidents, MAX_NAMES)))
         .filter(text -> !incidents.isEmpty());
   }

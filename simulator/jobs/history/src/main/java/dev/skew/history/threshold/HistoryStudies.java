@@ -60,7 +60,7 @@ public record HistoryStudies(Adoption adoption, SearchPolicy policy, JobObserver
     IdentityHashMap<RuleResult, RuleMarks> marks = new IdentityHashMap<>(); // never iterated
     for (RuleResult each : backtest.results()) {
       observer.stopIfCanceled();
-      marks.put(each, marking.of(each));
+      marks.put(each, agreed(marking.of(each)));
     }
     RoutedBacktest routed =
         listed.judgedBy(each -> Objects.requireNonNull(marks.get(each)).scoredWith(List.of()));
@@ -98,6 +98,17 @@ public record HistoryStudies(Adoption adoption, SearchPolicy policy, JobObserver
         routed.together(incidents, Reach.PAGED).whole());
   }
 
+  private RuleMarks agreed(RuleMarks marks) {
+    return policy.acceptsGuesses() ? marks.withGuessesAccepted() : marks;
+  }
+
+  private List<Question> questions(RuleContext context, Finding finding) {
+    boolean mayNeedEdit =
+        WrittenRule.ofNoise(finding.marks, finding.card.whole(), policy).isPresent();
+    return new Questions(context.backtest(), context.result())
+        .about(finding.marks, finding.card.falsePages(), mayNeedEdit);
+  }
+
   private RuleHistory study(RuleContext context, Version version) {
     Optional<Finding> recorded = ofRecordedFirings(context, version.marking);
     Finding finding = withoutSearch(context, recorded).orElseGet(() -> search(context, version));
@@ -106,11 +117,7 @@ public record HistoryStudies(Adoption adoption, SearchPolicy policy, JobObserver
         response
             .map(each -> Judge.withOverlay(finding.verdict, each.observation()))
             .orElse(finding.verdict);
-    List<Question> questions =
-        version.advises
-            ? new Questions(context.backtest(), context.result())
-                .about(finding.marks, finding.card.falsePages())
-            : List.of();
+    List<Question> questions = version.advises ? questions(context, finding) : List.of();
     Tally whole =
         (recorded.filter(finding::equals).isPresent() ? context.writtenCard() : finding.card)
             .whole();
@@ -126,12 +133,12 @@ public record HistoryStudies(Adoption adoption, SearchPolicy policy, JobObserver
   }
 
   /** The finding from what really fired, for a rule whose own series may be missing. */
-  private static Optional<Finding> ofRecordedFirings(RuleContext context, Marking marking) {
+  private Optional<Finding> ofRecordedFirings(RuleContext context, Marking marking) {
     List<Firing> firings = context.backtest().recorded(context.rule());
     if (firings.isEmpty()) {
       return Optional.empty();
     }
-    RuleMarks marks = marking.ofRecorded(context.result(), firings);
+    RuleMarks marks = agreed(marking.ofRecorded(context.result(), firings));
     Scorecard card =
         Scoring.of(
                 context.routed(),

@@ -40,7 +40,7 @@ public record HistoryStudy(
     return routed.backtest().history();
   }
 
-  /** The groups of undecided episodes, in the order in which to ask about them. */
+  /** The questions of all rules, in the order in which to ask them. */
   public List<Question> questions() {
     return rules.stream()
         .flatMap(each -> each.questions().stream())

@@ -26,7 +26,7 @@ final class NoiseEdits {
     this.unmasking = new Unmasking(context, values, scale);
     this.context = context;
     this.forecasts = new Forecasts(context.backtest(), context.result(), scale);
-    this.noise = context.marks().with(Mark.NOISE);
+    this.noise = context.marks().confirmedNoise();
   }
 
   /**
@@ -99,7 +99,8 @@ final class NoiseEdits {
 
   /** The edit that keeps the budget and gives up the least. */
   Optional<Edit> withinBudget() {
-    return overWholeHistory().editsAtAnyCost(noise, allBut(noise), context.allowedPages()).stream()
+    List<MarkedEpisode> all = context.marks().with(Mark.NOISE);
+    return overWholeHistory().editsAtAnyCost(all, allBut(all), context.allowedPages()).stream()
         .findFirst()
         .map(Forecast::edit);
   }

@@ -15,7 +15,7 @@ import java.util.Optional;
 /**
  * What the history says about one rule.
  *
- * @param questions about its undecided episodes
+ * @param questions about its undecided episodes, and the guesses that an edit would rest on
  * @param verdict the verdict from the history alone
  * @param recorded what really fired, if the history has the alert's {@code ALERTS} series
  * @param response the response to faults that were laid over the recorded traffic
@@ -88,6 +88,13 @@ public record RuleHistory(
         .findFirst();
   }
 
+  /** Whether the rule is noisy, and stays as it is until the team confirms a guess. */
+  public boolean awaitsAnswer() {
+    return verdict.kind() == Verdict.Kind.NOISY
+        && proposals().isEmpty()
+        && !marks.presumedNoise().isEmpty();
+  }
+
   /** What to do about a defect for which there is no proposal. */
   public Optional<String> remedy() {
     if (!proposals().isEmpty()) {
@@ -101,6 +108,10 @@ public record RuleHistory(
     }
     if (verdict.kind() != Verdict.Kind.NOISY || search.isEmpty()) {
       return Optional.empty();
+    }
+    if (awaitsAnswer()) {
+      return Optional.of(
+          "it stays as it is, because its noise is only a guess; confirm that with --review, or with --accept-guesses");
     }
     if (!marks.with(Mark.UNDECIDED).isEmpty()) {
       return Optional.of(

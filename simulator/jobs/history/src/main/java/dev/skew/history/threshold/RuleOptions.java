@@ -23,7 +23,7 @@ record RuleOptions(RuleContext context, NoiseEdits edits, Trials trials) {
     Set<Edit> shown = new LinkedHashSet<>(List.of(trials.current().edit()));
     proposed.forEach(each -> shown.add(each.edit()));
     Tally best = (proposed.isEmpty() ? trials.current() : proposed.get(0)).card().whole();
-    List<MarkedEpisode> recurring = context.marks().undecided(/* isRecurring= */ true);
+    List<MarkedEpisode> recurring = context.marks().possibleNoise();
     if (!recurring.isEmpty() || proposed.isEmpty()) {
       shown.addAll(ofDifferentKinds(edits.assuming(recurring)));
     }

@@ -1,5 +1,6 @@
 package dev.skew.history.threshold;
 
+import dev.skew.history.episode.MarkedEpisode;
 import dev.skew.history.overlay.Overlays;
 import dev.skew.history.overlay.RuleResponse;
 import dev.skew.judge.evidence.Episode;
@@ -76,6 +77,11 @@ final class RuleStudy {
 
   private Proposal<Tally> proposal(
       Trial trial, Decision<?> decision, Caveats costs, Overlays overlays) {
+    if (!trial.lost().isEmpty()) {
+      throw new IllegalStateException(
+          "an edit of %s gives up %s"
+              .formatted(context.rule().name(), MarkedEpisode.count(trial.lost())));
+    }
     List<String> caveats =
         new ArrayList<>(
             decision.goal() == Goal.TIGHTEN ? costs.ofTighter(trial) : costs.ofLooser(trial));
@@ -101,7 +107,10 @@ final class RuleStudy {
       return Optional.empty(); // two tiers that compared with one level would fire together
     }
     Tally best = (proposed.isEmpty() ? trials.current() : proposed.get(0)).card().whole();
-    boolean isQuiet = best.isWithin(context.policy().pagesPerWeek());
+    // Presumed noise may yet be confirmed, and then removed by an edit.
+    boolean isQuiet =
+        best.isWithin(context.policy().pagesPerWeek())
+            || !context.marks().presumedNoise().isEmpty();
     Predicate<Episode> isCovered =
         each -> (isQuiet && best.hasCaught(each)) || peers.cover(each, context.rule());
     return misses

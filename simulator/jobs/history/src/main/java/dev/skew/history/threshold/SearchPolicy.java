@@ -15,11 +15,13 @@ import java.util.regex.Pattern;
  * @param statedBudget the false pages that one rule may cause in a week, if the user has said so
  * @param holdout the share of the history, at its end, that takes no part in the choice
  * @param answers what the team has said about the episodes of its alerts
+ * @param acceptsGuesses whether the marks that the list of incidents suggests count as answered
  */
-public record SearchPolicy(OptionalDouble statedBudget, double holdout, List<Answer> answers) {
+public record SearchPolicy(
+    OptionalDouble statedBudget, double holdout, List<Answer> answers, boolean acceptsGuesses) {
 
   public static final SearchPolicy DEFAULT =
-      new SearchPolicy(OptionalDouble.empty(), 1.0 / 3, List.of());
+      new SearchPolicy(OptionalDouble.empty(), 1.0 / 3, List.of(), /* acceptsGuesses= */ false);
 
   private static final double DEFAULT_PAGES_PER_WEEK = 2;
   private static final int MAX_HOLDOUT_PERCENT = 90;
@@ -38,7 +40,11 @@ public record SearchPolicy(OptionalDouble statedBudget, double holdout, List<Ans
   }
 
   public SearchPolicy withAnswers(List<Answer> given) {
-    return new SearchPolicy(statedBudget, holdout, List.copyOf(given));
+    return new SearchPolicy(statedBudget, holdout, List.copyOf(given), acceptsGuesses);
+  }
+
+  public SearchPolicy acceptingGuesses() {
+    return new SearchPolicy(statedBudget, holdout, answers, /* acceptsGuesses= */ true);
   }
 
   /** Throws an {@link IllegalArgumentException} unless the text is a rate. */
@@ -48,7 +54,7 @@ public record SearchPolicy(OptionalDouble statedBudget, double holdout, List<Ans
       throw new IllegalArgumentException(
           "expected a rate such as 2/week or 1/day, got '" + text + "'");
     }
-    return new SearchPolicy(budget, holdout, answers);
+    return new SearchPolicy(budget, holdout, answers, acceptsGuesses);
   }
 
   /** Throws an {@link IllegalArgumentException} unless the text is a percentage in range. */
@@ -58,6 +64,7 @@ public record SearchPolicy(OptionalDouble statedBudget, double holdout, List<Ans
       throw new IllegalArgumentException(
           "expected a percentage from 0%% to %d%%, got '%s'".formatted(MAX_HOLDOUT_PERCENT, text));
     }
-    return new SearchPolicy(statedBudget, Integer.parseInt(percentage.group(1)) / 100.0, answers);
+    return new SearchPolicy(
+        statedBudget, Integer.parseInt(percentage.group(1)) / 100.0, answers, acceptsGuesses);
   }
 }

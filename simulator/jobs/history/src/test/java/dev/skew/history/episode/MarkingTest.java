@@ -52,7 +52,7 @@ class MarkingTest {
     Backtest backtest = backtest(history);
     RuleResult result = backtest.results().get(0);
     return new Questions(backtest, result)
-        .about(new Marking(backtest, answers, false).of(result), List.of());
+        .about(new Marking(backtest, answers, false).of(result), List.of(), true);
   }
 
   private static double nightly(int minute) {
@@ -69,32 +69,97 @@ class MarkingTest {
   @Test
   void recurringEpisodesAreNoiseOnlyIfTheListHasAnIncidentOfTheRule() throws BadFileException {
     assertThat(counts(m -> isIn(m, START, START + 40) ? 900 : nightly(m)))
-        .isEqualTo("1 real episode and 6 noisy episodes");
+        .isEqualTo("1 real episode and 6 presumably noisy episodes");
     assertThat(counts(MarkingTest::nightly)).isEqualTo("6 undecided episodes");
   }
 
   @Test
-  void routineThatFallsIntoAnIncidentIsStillNoise() throws BadFileException {
+  void routineThatFallsIntoAnIncidentIsUndecided() throws BadFileException {
     incidents = List.of(INCIDENTS.get(0), "2024-06-06T01:50..2024-06-06T03:00");
 
     RuleMarks marks = marks(m -> isIn(m, START, START + 40) ? 900 : nightly(m));
 
     assertThat(MarkedEpisode.count(marks.episodes()))
-        .isEqualTo("1 real episode and 6 noisy episodes");
+        .isEqualTo("1 real episode and 5 presumably noisy episodes and 1 undecided episode");
     assertThat(marks.incidents()).hasSize(1);
+    assertThat(marks.confirmedNoise()).isEmpty();
+    assertThat(marks.withGuessesAccepted().confirmedNoise()).hasSize(5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1100, REAL", "110, UNDECIDED"})
+  void routineInAScopedIncidentIsPresumedRealUnlessItIsThereByChance(int period, Mark expected)
+      throws BadFileException {
+    incidents = List.of("2024-06-04T14:00..2024-06-04T14:45 {job=\"a\"}");
+
+    RuleMarks marks =
+        marks(new PressHistory().with("x{job=\"a\"}", m -> isIn(m % period, 80, 90) ? 150 : 20));
+
+    assertThat(marks.episodes())
+        .filteredOn(each -> !each.incidents().isEmpty())
+        .map(MarkedEpisode::mark)
+        .containsExactly(expected);
+  }
+
+  @Test
+  void anAnswerCoversOnlyTheSeriesThatWereShown() throws BadFileException {
+    incidents = List.of();
+    PressHistory history = new PressHistory();
+    for (String host : List.of("a", "b", "c", "d", "e")) {
+      history.with("x{host=\"" + host + "\"}", MarkingTest::nightly);
+    }
+    Question question = questions(history).get(0);
+    answers = question.answers().getOrDefault(Mark.NOISE, List.of());
+
+    RuleMarks later = marks(history.with("x{host=\"db\"}", MarkingTest::nightly));
+
+    assertThat(question.description()).contains("on host=\"a\" or \"b\" or \"c\"");
+    assertThat(later.confirmedNoise()).hasSize(30);
+    assertThat(later.with(Mark.UNDECIDED))
+        .hasSize(6)
+        .allMatch(each -> each.episode().series().get("host").equals("db"));
+  }
+
+  @Test
+  void anAnswerAboutLargeEpisodesDoesNotDecideAnotherQuestion() throws BadFileException {
+    incidents = List.of();
+    IntToDoubleFunction values =
+        m -> isIn(m % 2800, 100, 110) ? 900 : isIn(m % 700, 100, 110) ? 150 : 20;
+    Question large =
+        questions(new PressHistory().with("x", values)).stream()
+            .filter(each -> each.description().endsWith("900"))
+            .findFirst()
+            .orElseThrow();
+    answers = large.answers().getOrDefault(Mark.NOISE, List.of());
+
+    assertThat(marks(values).confirmedNoise()).hasSameSizeAs(large.episodes());
+  }
+
+  @Test
+  void anEpisodeAtAnUnusualHourHasItsOwnQuestion() throws BadFileException {
+    incidents = List.of();
+    IntToDoubleFunction nights = m -> (m % DAY < 420 && isIn(m % 170, 0, 20)) ? 150 : 20;
+
+    assertThat(
+            questions(
+                new PressHistory()
+                    .with("x", m -> isIn(m, START, START + 20) ? 150 : nights.applyAsDouble(m))))
+        .map(Question::description)
+        .contains("1 episode at 2024-06-04 14:00 UTC, for 20m, up to 150");
   }
 
   @Test
   void aScopeThatNamesTheAlertMakesEvenRoutineReal() throws BadFileException {
     incidents = List.of("2024-06-06T01:50..2024-06-06T03:00 {alertname=\"A\"}");
 
-    assertThat(counts(MarkingTest::nightly)).isEqualTo("1 real episode and 5 noisy episodes");
+    assertThat(counts(MarkingTest::nightly))
+        .isEqualTo("1 real episode and 5 presumably noisy episodes");
   }
 
   @Test
   void whatLooksLikeNightlyRoutineIsRealInAnIncidentByDay() throws BadFileException {
     assertThat(counts(m -> isIn(m, START, START + 20) ? 150 : nightly(m)))
-        .isEqualTo("1 real episode and 6 noisy episodes");
+        .isEqualTo("1 real episode and 6 presumably noisy episodes");
   }
 
   @Test

@@ -37,6 +37,6 @@ class TextChartTest {
 
   private static Question.Example example(
       List<@Nullable Double> values, @Nullable Double threshold) {
-    return new Question.Example("x", "{}", 63_000, 64_000, 0, 1000, values, threshold);
+    return new Question.Example("x", "{}", 63_000, 64_000, 0, 1000, values, threshold, List.of());
   }
 }

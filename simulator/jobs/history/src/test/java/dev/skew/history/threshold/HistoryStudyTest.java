@@ -38,7 +38,7 @@ class HistoryStudyTest {
       new Answer("A", Mark.NOISE, Labels.EMPTY, Optional.empty(), Answer.Likeness.ANY);
 
   private List<String> incidents = INCIDENTS;
-  private SearchPolicy policy = SearchPolicy.DEFAULT;
+  private SearchPolicy policy = SearchPolicy.DEFAULT.acceptingGuesses();
 
   private RuleHistory study(String expression, IntToDoubleFunction values) throws BadFileException {
     return study(

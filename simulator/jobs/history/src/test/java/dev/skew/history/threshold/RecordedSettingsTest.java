@@ -26,6 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordedSettingsTest {
+
+  private static final SearchPolicy ACCEPTING = SearchPolicy.DEFAULT.acceptingGuesses();
   private static final String RULE = "alert: A, expr: x > 100, labels: {severity: warning}";
 
   @Test
@@ -42,7 +44,7 @@ class RecordedSettingsTest {
     // The small peaks are on Saturday, and the only large one is on Monday.
     IntToDoubleFunction values = m -> isIn(m, 500, 510) ? 900 : m > 5 * DAY ? blips(m) : 20;
 
-    RuleHistory rule = study(rules, values, SearchPolicy.DEFAULT);
+    RuleHistory rule = study(rules, values, ACCEPTING);
 
     assertThat(rule.options().subList(1, rule.options().size()))
         .isNotEmpty()
@@ -67,7 +69,7 @@ class RecordedSettingsTest {
         study(
             Studies.rules(RULE),
             m -> isIncident(m) ? 900 : blips(m),
-            SearchPolicy.DEFAULT.withHoldout(holdout));
+            ACCEPTING.withHoldout(holdout));
 
     assertThat(rule.proposals()).hasSize(1);
     Proposal<Tally> proposal = rule.proposals().get(0);
@@ -84,7 +86,7 @@ class RecordedSettingsTest {
     RuleSet tiers = Studies.rules(RULE, "alert: A, expr: x > 110, labels: {severity: critical}");
 
     List<Double> thresholds =
-        study(tiers, m -> isIncident(m) ? 900 : blips(m), SearchPolicy.DEFAULT).proposals().stream()
+        study(tiers, m -> isIncident(m) ? 900 : blips(m), ACCEPTING).proposals().stream()
             .map(RecordedSettingsTest::thresholdOf)
             .toList();
 
@@ -97,9 +99,8 @@ class RecordedSettingsTest {
       throws BadFileException {
     IntToDoubleFunction values = m -> isIn(m, 500, 510) ? 900 : m % 1440 < 50 ? 120 : 20;
 
-    RuleHistory unasked = study(Studies.rules(RULE), values, SearchPolicy.DEFAULT);
-    RuleHistory asked =
-        study(Studies.rules(RULE), values, SearchPolicy.DEFAULT.withBudget("2/week"));
+    RuleHistory unasked = study(Studies.rules(RULE), values, ACCEPTING);
+    RuleHistory asked = study(Studies.rules(RULE), values, ACCEPTING.withBudget("2/week"));
 
     assertThat(unasked.proposals()).isEmpty();
     assertThat(thresholdOf(asked.proposals().get(0))).isEqualTo(200);
@@ -116,7 +117,7 @@ class RecordedSettingsTest {
         new Answer(
             "A", Mark.NOISE, Labels.of("kind", "image"), Optional.empty(), Answer.Likeness.ANY);
 
-    assertThat(recommended(history, SearchPolicy.DEFAULT.withAnswers(List.of(noise))))
+    assertThat(recommended(history, ACCEPTING.withAnswers(List.of(noise))))
         .isEqualTo("x{kind!=\"image\"} > 100 for 0m");
   }
 
@@ -127,7 +128,7 @@ class RecordedSettingsTest {
             .with("x{queue=\"a\"}", m -> isIncident(m) ? 900 : 20)
             .with("x{queue=\"b\"}", m -> isIn(m % DAY, 480, 492) ? 1000 : 20);
 
-    assertThat(recommended(history, SearchPolicy.DEFAULT)).isEqualTo("x > 100 for 15m");
+    assertThat(recommended(history, ACCEPTING)).isEqualTo("x > 100 for 15m");
   }
 
   private static String recommended(PressHistory history, SearchPolicy policy)

@@ -38,7 +38,7 @@ public final class Studies {
   }
 
   public static HistoryStudy study(RuleSet rules, HistoryRequest request) {
-    return of(rules, SearchPolicy.DEFAULT, new TestCaller())
+    return of(rules, SearchPolicy.DEFAULT.acceptingGuesses(), new TestCaller())
         .withAdvice(new RoutedBacktest(backtest(rules, request), rules));
   }
 

@@ -1,0 +1,12 @@
+package dev.skew.history.episode;
+
+import dev.skew.judge.evidence.Episode;
+import java.util.List;
+
+/**
+ * Episodes that one question is about.
+ *
+ * @param guess the mark that they have until it is answered
+ * @param incidents the listed incidents that they may belong to
+ */
+record OpenGroup(EpisodeGroup group, Mark guess, List<Episode> incidents) {}
