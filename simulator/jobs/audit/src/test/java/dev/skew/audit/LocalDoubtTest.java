@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -94,6 +95,52 @@ class LocalDoubtTest {
     assertThat(outcome.path("ProbeFailed").loaded().answer()).isEqualTo(loaded);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | probe_duration_seconds > {{ .Values.limit }} | {}                          | YES
+          true  | probe_success > {{ .Values.limit }}          | {}                          | NO
+          false | probe_success == 0                           | {}                          | ''
+          true  | probe_success == {{ include "limit" . }}     | {}                          | ''
+          true  | probe_success == 0                           | {{ toJson .Values.labels }} | ''
+          true  | probe_success >                              | {}                          | ''
+          """)
+  void theValuesOfAChartFillInTheRulesOfItsTemplates(
+      boolean isEnabled, String expression, String labels, String wired) {
+    String template =
+        """
+        {{- if and .Values.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1") }}
+        kind: PrometheusRule
+        metadata:
+          name: {{ include "shop.fullname" . }}
+          labels:
+            {{- include "shop.labels" . | nindent 4 }}
+        spec:
+          groups:
+            - name: shop
+              rules:
+                - alert: Slow
+                  expr: %s
+                  labels: %s
+        {{- end }}
+        """;
+    List<RepositoryFile> files =
+        new ArrayList<>(
+            filesOf("rules-in-values", text -> text.replaceFirst("(?s)prometheusRule:.*", "")));
+    files.add(file("shop/Chart.yaml", "name: shop"));
+    files.add(file("shop/values.yaml", "{ enabled: " + isEnabled + ", limit: 2 }"));
+    files.add(file("shop/templates/rules.yaml", template.formatted(expression, labels)));
+
+    Outcome outcome = new Outcome(Auditor.ofFiles(Wiring.read(files)));
+
+    assertThat(answers(outcome)).isEqualTo(wired);
+    assertThat(outcome.messagesOf("invalid-file")).isEmpty();
+    assertThat(outcome.messagesOf("not-read"))
+        .contains(wired.isEmpty() ? "not audited" : "as far as its values");
+  }
+
   @Test
   void anEncryptedRoutingThatAlertmanagerRunsLeavesTheAnswerUnknown(@TempDir Path directory)
       throws IOException {
@@ -110,11 +157,17 @@ class LocalDoubtTest {
   }
 
   private static Outcome audit(String directory, UnaryOperator<String> edit) {
-    List<RepositoryFile> files =
-        RepositoryFile.at(CASES.resolve(directory)).stream()
-            .map(file -> file.withContent(() -> edit.apply(file.content().get())))
-            .toList();
-    return new Outcome(Auditor.ofFiles(Wiring.read(files)));
+    return new Outcome(Auditor.ofFiles(Wiring.read(filesOf(directory, edit))));
+  }
+
+  private static List<RepositoryFile> filesOf(String directory, UnaryOperator<String> edit) {
+    return RepositoryFile.at(CASES.resolve(directory)).stream()
+        .map(file -> file.withContent(() -> edit.apply(file.content().get())))
+        .toList();
+  }
+
+  private static RepositoryFile file(String name, String text) {
+    return new RepositoryFile(name, name, () -> text);
   }
 
   private static String answers(Outcome outcome) {

@@ -30,6 +30,7 @@ record LocalTemplates(Rendering out, Repository repository) {
         List<String> lines = repository.linesOf(template.origin().source());
         if (lines.contains("kind: PrometheusRule")) {
           addRules(lines, template.origin());
+          new InlineRules(out, lines, template.origin()).add();
           new RuleTemplate(out, lines, template.origin())
               .addGroupLists(labelsIn(lines, "PrometheusRule"));
         }

@@ -15,12 +15,14 @@ record RuleTemplate(Rendering out, List<String> lines, Origin origin) {
   private static final String KIND = "PrometheusRule";
   private static final Pattern REFERENCE = Pattern.compile("\\.Values\\.([\\w.]++)");
   private static final Pattern CONDITION = Pattern.compile("\\{\\{-? *+if ([^}]*+)");
+  private static final Pattern HAS_OPERATOR =
+      Pattern.compile("\\.Capabilities\\.APIVersions\\.Has \"monitoring\\.coreos\\.com/[^\"]*+\"");
   private static final Pattern NAMESPACE = Pattern.compile("^ {2}namespace: *+[\"']?([^\"']*+)");
 
   /** Rules under the key {@code groups} are left in their file, where they can be edited. */
   void addGroupLists(ConfigTree.Mapping labels) {
     ConfigFile values = out.release().values();
-    if (!find(CONDITION, lines).allMatch(condition -> holds(condition, values))) {
+    if (!conditionsHold(lines, values)) {
       return;
     }
     find(REFERENCE, lines)
@@ -36,6 +38,11 @@ record RuleTemplate(Rendering out, List<String> lines, Origin origin) {
                         .with("spec", ConfigTree.of(file)),
                     file,
                     provenance()));
+  }
+
+  static boolean conditionsHold(List<String> lines, ConfigFile values) {
+    return find(CONDITION, lines)
+        .allMatch(condition -> holds(HAS_OPERATOR.matcher(condition).replaceAll(""), values));
   }
 
   /** False also for a condition that is more than a conjunction of values. */

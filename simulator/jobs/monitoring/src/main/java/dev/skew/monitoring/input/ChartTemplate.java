@@ -2,8 +2,9 @@ package dev.skew.monitoring.input;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.YamlValue;
-import dev.skew.monitoring.input.TemplateRules.Lines;
 import dev.skew.monitoring.template.ChartValues;
+import dev.skew.monitoring.template.TemplateRules;
+import dev.skew.monitoring.template.TemplateRules.Lines;
 import dev.skew.monitoring.template.ValuesTemplate;
 import dev.skew.monitoring.template.ValuesTemplate.Use;
 import dev.skew.observe.alert.Rule;

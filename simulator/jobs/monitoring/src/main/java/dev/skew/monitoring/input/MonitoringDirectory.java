@@ -85,7 +85,8 @@ public final class MonitoringDirectory {
   private void addUnread(UnreadFile file, Set<String> ruleDirectories) {
     String name = file.origin().source();
     if (file.cause() == UnreadFile.Cause.TEMPLATE) {
-      notes.put(name, file.origin() + ": rules not read; " + file.detail());
+      String loss = rules.containsKey(name) ? "further rules may be missing" : "rules not read";
+      notes.put(name, file.origin() + ": " + loss + "; " + file.detail());
     } else if (seemsToBeRuleFile(name, ruleDirectories)) {
       rules.put(name, new FoundRules(name, "", false, List.of(file.detail()), List.of()));
     } else {

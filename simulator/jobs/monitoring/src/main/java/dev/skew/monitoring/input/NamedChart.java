@@ -3,6 +3,7 @@ package dev.skew.monitoring.input;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.template.ChartValues;
+import dev.skew.monitoring.template.TemplateRules;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.runs.input.FileParser;
 import dev.skew.runs.input.InputFiles;

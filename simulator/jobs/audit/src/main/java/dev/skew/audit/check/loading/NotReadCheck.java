@@ -64,7 +64,9 @@ record NotReadCheck(CheckInfo info) implements Check {
     if (!opaque.isEmpty()) {
       findings.add(opaqueFiles(opaque));
     }
-    byChart.values().forEach(templates -> findings.add(unrenderedChart(templates)));
+    byChart
+        .values()
+        .forEach(templates -> findings.add(unrenderedChart(templates, inspection.wiring())));
     Set<RuleInFile> broken = brokenRules(inspection.wiring());
     inspection.units().stream()
         .filter(each -> !InvalidFileCheck.isRefused(each))
@@ -99,10 +101,17 @@ record NotReadCheck(CheckInfo info) implements Check {
         "pass a decrypted, readable copy of each file that concerns monitoring");
   }
 
-  private AuditFinding unrenderedChart(List<UnreadFile> templates) {
+  private AuditFinding unrenderedChart(List<UnreadFile> templates, Wiring wiring) {
+    boolean isPartlyRead =
+        wiring.units().stream()
+            .anyMatch(
+                unit -> templates.stream().anyMatch(each -> each.id().equals(unit.file().id())));
     return info.note(
         templates.get(0).origin(),
-        "the templates of this Helm chart were not audited: " + namesOf(templates),
+        "the templates of this Helm chart were %s: %s"
+            .formatted(
+                isPartlyRead ? "audited only as far as its values determine them" : "not audited",
+                namesOf(templates)),
         "add --render, or audit the output of helm template");
   }
 

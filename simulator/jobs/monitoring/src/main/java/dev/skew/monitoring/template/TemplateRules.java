@@ -1,9 +1,8 @@
-package dev.skew.monitoring.input;
+package dev.skew.monitoring.template;
 
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.kernel.text.Problems;
 import dev.skew.kernel.text.YamlValue;
-import dev.skew.monitoring.template.ValuesTemplate;
 import dev.skew.monitoring.template.ValuesTemplate.Gap;
 import dev.skew.observe.alert.RuleDocument;
 import dev.skew.observe.alert.SkippedRule;
@@ -20,15 +19,15 @@ import java.util.regex.Pattern;
  * @param text has empty lines in place of the other rules
  * @param unread the lines of actions that may add further rules
  */
-record TemplateRules(String text, List<SkippedRule> skipped, List<Integer> unread) {
-  static final String REMEDY = "run helm template CHART > rules.yaml and use that file";
-  static final Pattern RULE_START =
+public record TemplateRules(String text, List<SkippedRule> skipped, List<Integer> unread) {
+  public static final String REMEDY = "run helm template CHART > rules.yaml and use that file";
+  public static final Pattern RULE_START =
       Pattern.compile("(?m)^[ -]*+\\{? *+(?:alert|record): *+[\"']?([\\w:.-]*+)");
 
   /** The lines of a rule, both inclusive. */
-  record Lines(int first, int last) {
+  public record Lines(int first, int last) {
 
-    static Lines of(YamlValue rule, List<String> text) {
+    public static Lines of(YamlValue rule, List<String> text) {
       int first = rule.line();
       while (first > 1 && !text.get(first - 1).stripLeading().startsWith("-")) {
         first--;
@@ -45,12 +44,12 @@ record TemplateRules(String text, List<SkippedRule> skipped, List<Integer> unrea
       return line.length() - line.stripLeading().length();
     }
 
-    boolean contains(int line) {
+    public boolean contains(int line) {
       return first <= line && line <= last;
     }
   }
 
-  static TemplateRules of(String file, ValuesTemplate filled) throws BadFileException {
+  public static TemplateRules of(String file, ValuesTemplate filled) throws BadFileException {
     List<String> original = List.of(filled.text().split("\n", -1));
     List<String> kept = new ArrayList<>(original);
     List<SkippedRule> skipped = new ArrayList<>();
@@ -88,7 +87,7 @@ record TemplateRules(String text, List<SkippedRule> skipped, List<Integer> unrea
   }
 
   /** The field of a rule to which a line belongs; empty if several share the line. */
-  static Optional<String> fieldAt(YamlValue rule, int line) {
+  public static Optional<String> fieldAt(YamlValue rule, int line) {
     Map<String, YamlValue> fields = rule.peekEntries();
     int start =
         fields.values().stream()
