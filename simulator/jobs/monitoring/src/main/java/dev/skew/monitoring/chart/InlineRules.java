@@ -41,7 +41,7 @@ record InlineRules(Rendering out, List<String> lines, Origin origin) {
       String text = TemplateRules.of(origin.source(), filled(source)).text();
       RuleFile.read(origin.source(), text, RuleFile.Dialect.DEFAULT);
       documentsIn(text).stream()
-          .filter(each -> each.text("kind").equals(KIND) && each.has("spec", "groups"))
+          .filter(each -> each.text("kind").equals(KIND) && hasRules(each))
           .forEach(this::addResource);
     } catch (BadFileException e) {
       // The template stays among the unread files, which the audit reports.
@@ -78,6 +78,10 @@ record InlineRules(Rendering out, List<String> lines, Origin origin) {
                     Set.of(Subject.RULES),
                     /* isTemplate= */ true))
         .toList();
+  }
+
+  private static boolean hasRules(ConfigFile resource) {
+    return resource.items("spec", "groups").stream().anyMatch(group -> group.has("rules"));
   }
 
   private void addResource(ConfigFile resource) {
