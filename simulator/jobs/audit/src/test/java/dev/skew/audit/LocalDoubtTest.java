@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Doubt;
+import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.testkit.Checkout;
 import java.io.IOException;
@@ -33,7 +34,6 @@ class LocalDoubtTest {
       textBlock =
           """
           templated-routing   | YES     | ''
-          encrypted-neighbor  | YES     | ''
           vmrule-params       | UNKNOWN | ''
           rules-in-values     | NO      | error unreachable-threshold
           raw-rules           | NO      | error unreachable-threshold
@@ -56,10 +56,13 @@ class LocalDoubtTest {
   }
 
   @Test
-  void anEncryptedFileIsNotBlamedOnItsEncoding() {
-    assertThat(audit("encrypted-neighbor", text -> text).messagesOf("not-read"))
-        .contains("encrypted")
-        .doesNotContain("UTF-8");
+  void anEncryptedFileThatNothingUsesIsOnlyNamed(@TempDir Path directory) throws IOException {
+    copy("encrypted-neighbor", text -> text, directory);
+
+    Outcome outcome = auditWithEncrypted(directory, "prometheus/secrets.yaml");
+
+    assertThat(answers(outcome)).isEqualTo("YES");
+    assertThat(outcome.messagesOf("not-read")).contains("encrypted").doesNotContain("UTF-8");
   }
 
   @Test
@@ -144,16 +147,24 @@ class LocalDoubtTest {
   @Test
   void anEncryptedRoutingThatAlertmanagerRunsLeavesTheAnswerUnknown(@TempDir Path directory)
       throws IOException {
-    for (RepositoryFile file : RepositoryFile.at(CASES.resolve("control-files"))) {
-      Files.writeString(
-          directory.resolve(file.path()),
-          file.content().get().replace("./alertmanager.yml", "./secret.yml"));
+    copy("control-files", text -> text.replace("./alertmanager.yml", "./secret.yml"), directory);
+
+    Outcome outcome = auditWithEncrypted(directory, "secret.yml");
+
+    assertThat(outcome.audit().unknowns()).map(Unknown::doubt).containsExactly(Doubt.UNREAD_FILE);
+  }
+
+  private static void copy(String name, UnaryOperator<String> edit, Path target)
+      throws IOException {
+    for (RepositoryFile file : filesOf(name, edit)) {
+      Files.createDirectories(target.resolve(FileNames.directory(file.path())));
+      Files.writeString(target.resolve(file.path()), file.content().get());
     }
-    Files.writeString(directory.resolve("secret.yml"), ENCRYPTED, StandardCharsets.ISO_8859_1);
+  }
 
-    Audit audit = Auditor.ofFiles(Wiring.read(RepositoryFile.at(directory)));
-
-    assertThat(audit.unknowns()).map(Unknown::doubt).containsExactly(Doubt.UNREAD_FILE);
+  private static Outcome auditWithEncrypted(Path directory, String name) throws IOException {
+    Files.writeString(directory.resolve(name), ENCRYPTED, StandardCharsets.ISO_8859_1);
+    return new Outcome(Auditor.ofFiles(Wiring.read(RepositoryFile.at(directory))));
   }
 
   private static Outcome audit(String directory, UnaryOperator<String> edit) {

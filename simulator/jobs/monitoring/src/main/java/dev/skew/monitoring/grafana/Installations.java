@@ -178,12 +178,7 @@ final class Installations {
 
   private Conclusion hasNothingElse(Container container) {
     boolean hasUnreadFile =
-        repository.unread().stream()
-            .anyMatch(
-                each ->
-                    each.subjects().contains(Subject.GRAFANA)
-                        || (each.cause() == UnreadFile.Cause.UNREADABLE
-                            && !container.pathsOf(each.id()).isEmpty()));
+        repository.unread().stream().anyMatch(each -> mayProvision(each, container));
     if (hasUnreadFile
         || !showsAllOf(container, "alerting")
         || !showsAllOf(container, "datasources")) {
@@ -201,6 +196,16 @@ final class Installations {
         ? Conclusion.yes(NO_MANUAL_SETTINGS)
         : Conclusion.yes(
             container.origin().says("has no volume that keeps what is added through the UI"));
+  }
+
+  /** The template of a Helm chart cannot reach a service of Compose. */
+  private boolean mayProvision(UnreadFile file, Container container) {
+    if (file.cause() == UnreadFile.Cause.UNREADABLE && !container.pathsOf(file.id()).isEmpty()) {
+      return true;
+    }
+    boolean isOfChart = FileNames.chartOf(file.id()).filter(repository::exists).isPresent();
+    return file.subjects().contains(Subject.GRAFANA)
+        && (!isOfChart || container.workload().isPresent());
   }
 
   private static Conclusion mayHaveOtherFiles(Origin place) {
