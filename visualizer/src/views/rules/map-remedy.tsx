@@ -14,7 +14,9 @@ export function Remedy(props: { failure: Schema<"MapFailure">; isMapPartial?: bo
     const noRule = isMapPartial
       ? "A partial map suggests no rules."
       : "No suggested rule detects it without false alarms.";
-    return ["gap", "conditional"].includes(findingOf(failure)) && <p className="dim">{noRule}</p>;
+    const alwaysPages = [failure, ...alternatives].every(({ response }) => response === "pages");
+    const needsRule = !alwaysPages && ["gap", "conditional"].includes(findingOf(failure));
+    return needsRule && <p className="dim">{noRule}</p>;
   }
   return (
     <>

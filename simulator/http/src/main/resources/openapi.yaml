@@ -6636,7 +6636,7 @@ components:
         client: { $ref: "#/components/schemas/TuningClient" }
         # Generated from TuneOptions by .ci/update.
         acceptGuesses: {"type":"boolean","description":"Let edits remove the episodes of the history that Skew presumes to be noise, without a review. An episode in a listed incident is never presumed to be noise."}
-        allowAssumed: {"type":"boolean","description":"Let the requirements rely on what Skew has assumed: the meaning of metrics that it does not know, and unconfirmed settings of your system."}
+        allowAssumed: {"type":"boolean","description":"Let the requirements rely on what Skew has assumed: the meaning of metrics that it does not know, and unconfirmed settings, targets and deliveries."}
         allowUndelivered: {"type":"boolean","description":"Let the requirements pass although the routing drops or mutes some alerts."}
         allowUntested: {"type":"boolean","description":"Let the requirements pass although some faults are not tested, or some rules are skipped, too long or match no series."}
         baseline: {"description":"How often per week harmless events occur, which should not page, such as rolling-restart=2,pause=0; 'off' simulates none. It can also be an object with the rate of each event.","type":["string","object"],"additionalProperties":{"type":"number"}}
@@ -6928,7 +6928,7 @@ components:
       description: One change, and the faults that it closes or decides.
       required: [kind, subject, text, how, faults]
       properties:
-        kind: { type: string, enum: [connect, route-alert, add-rule, add-heartbeat, write-rule, finish, answer] }
+        kind: { type: string, enum: [connect, route-alert, add-rule, add-heartbeat, write-rule, finish, confirm, answer] }
         subject: { type: [string, "null"], description: "The alert to add or route, the setting in `questions`, or the component that needs a rule." }
         text: { type: string, description: What to do and what that achieves. }
         how: { type: array, description: "Further lines, such as the expression of a rule.", items: { type: string } }

@@ -16,6 +16,7 @@ import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.Scraping;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.scenario.Workload;
@@ -122,10 +123,14 @@ public final class TelemetryTargets {
 
   /** Empty if the profile drops the target. */
   Optional<Candidate> candidate(ScrapeEndpoint endpoint, BooleanSupplier isListed) {
-    return endpoint
-        .target()
-        .resolveIfValid(profile)
-        .map(resolved -> new Candidate(endpoint, resolved, isListed));
+    DiscoveredTarget target = endpoint.target();
+    ScrapeEndpoint page =
+        responds(target, Scraping.Responds.NEVER) ? new PagelessEndpoint(target) : endpoint;
+    return target.resolveIfValid(profile).map(resolved -> new Candidate(page, resolved, isListed));
+  }
+
+  private boolean responds(DiscoveredTarget target, Scraping.Responds when) {
+    return target.settings(profile).scraping().responds().equals(Optional.of(when));
   }
 
   private BooleanSupplier listing(DiscoveredTarget target, TargetSource.Guest guest) {
@@ -209,6 +214,10 @@ public final class TelemetryTargets {
       }
       if (isFirewalled(host.get().orElseThrow())) {
         return ScrapeAnswer.SILENCE;
+      }
+      boolean isExporter = target.job().equals(ScrapeJob.NODE) || system.hasSidecarExporter();
+      if (isExporter && !handle.isPowered() && responds(target, Scraping.Responds.ALWAYS)) {
+        return ScrapeResponses.IMMEDIATE;
       }
       if (target.job().equals(ScrapeJob.NODE)) {
         return ScrapeResponses.ofMachine(handle);

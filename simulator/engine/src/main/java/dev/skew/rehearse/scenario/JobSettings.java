@@ -109,11 +109,15 @@ public record JobSettings(
   }
 
   JobSettings scraped() {
-    return scraping.isScraped()
+    return scraping.hasMetrics()
         ? this
         : with(
             new Scraping(
-                Optional.empty(), scraping.exporter(), scraping.viaService(), scraping.source()));
+                Optional.empty(),
+                scraping.exporter(),
+                scraping.viaService(),
+                Optional.empty(),
+                scraping.source()));
   }
 
   JobSettings with(Scraping other) {

@@ -167,6 +167,7 @@ public record MonitoringProfile(
             Optional.empty(),
             Optional.of(new Scraping.SeparateExporter(upMetric)),
             Optional.empty(),
+            Optional.empty(),
             Scraping.Source.INHERITED);
     Map<String, JobSettings> changed = new TreeMap<>(services);
     changed.merge(service, JobSettings.NONE.with(scraping), JobSettings::over);

@@ -90,6 +90,13 @@ final class ProfileTable {
           Shapes.optional(Scalars.BOOLEAN),
           job -> job.scraping().viaService(),
           "Whether a pod is a target only while its Service selects it (default: false).");
+  private static final Field<JobSettings, Optional<Scraping.Responds>> RESPONDS =
+      Field.of(
+          "responds",
+          Shapes.optional(
+              Shapes.choice(List.of(Scraping.Responds.values()), Scraping.Responds::label)),
+          job -> job.scraping().responds(),
+          "`never` for targets without a metrics page, and `always` for an exporter that outlives the simulated machine.");
   private static final Field<JobSettings, String> SOURCE =
       Field.of(
           "source",
@@ -221,6 +228,7 @@ final class ProfileTable {
                 values.get(SCRAPED),
                 values.get(EXPORTER),
                 values.get(VIA_SERVICE),
+                values.get(RESPONDS),
                 Scraping.Source.parse(values.get(SOURCE))));
   }
 
@@ -230,7 +238,7 @@ final class ProfileTable {
                 "scrape-job",
                 JobSettings.NONE,
                 "Settings of one job, on top of those of the profile.")
-            .with(NAME, SCRAPED, EXPORTER, VIA_SERVICE, SOURCE);
+            .with(NAME, SCRAPED, EXPORTER, VIA_SERVICE, RESPONDS, SOURCE);
     SHARED.forEach(shape::with);
     return new EitherShape<>(
         NAME.shape(),

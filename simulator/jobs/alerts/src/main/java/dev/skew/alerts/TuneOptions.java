@@ -148,7 +148,7 @@ public class TuneOptions {
       names = "--allow-assumed",
       description =
           "Let the requirements rely on what Skew has assumed: the meaning of metrics that it "
-              + "does not know, and unconfirmed settings of your system.")
+              + "does not know, and unconfirmed settings, targets and deliveries.")
   private @Nullable Boolean allowAssumed;
 
   @JsonPropertyDescription(

@@ -108,7 +108,8 @@ class AuditedMapTest {
     TuneCase.Printed assumed = gated.print();
 
     assertThat(assumed.isMet()).isFalse();
-    assertThat(assumed.text()).contains("assumed delivery", "--allow-assumed");
+    assertThat(assumed.text())
+        .contains("1 conditional", "pages only if Down is loaded and delivered", "--allow-assumed");
     assertThat(gated.allowAssumed().print().isMet()).isTrue();
   }
 

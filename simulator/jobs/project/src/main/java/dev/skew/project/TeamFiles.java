@@ -126,7 +126,7 @@ public final class TeamFiles {
    */
   public Optional<SourceText> routing() {
     UnsentRules unsent = audit().unsent();
-    if (unsent.entries().isEmpty()) {
+    if (unsent.changesNothing()) {
       return routingFile();
     }
     SourceText file =

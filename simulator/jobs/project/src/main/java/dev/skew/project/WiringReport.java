@@ -1,5 +1,6 @@
 package dev.skew.project;
 
+import dev.skew.audit.AlertPath;
 import dev.skew.audit.Audit;
 import dev.skew.audit.Auditor;
 import dev.skew.audit.Checks;
@@ -15,6 +16,7 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Opening;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Answer;
+import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.rules.RuleUnit;
@@ -42,8 +44,9 @@ import java.util.stream.Stream;
  * The part of an audit that another report adds to its own findings about expressions.
  *
  * @param units the rules that it has read
+ * @param relabeling what the servers do to the labels of their alerts
  */
-public record WiringReport(Audit audit, List<RuleUnit> units) {
+public record WiringReport(Audit audit, List<RuleUnit> units, AlertRelabeling relabeling) {
   private static final Limit MAX_FINDINGS = new Limit(10);
 
   /** Audits files; empty if they have nothing but rules, about which an audit adds nothing. */
@@ -52,7 +55,8 @@ public record WiringReport(Audit audit, List<RuleUnit> units) {
       return Optional.empty();
     }
     Wiring wiring = Wiring.read(files);
-    WiringReport report = new WiringReport(Auditor.ofFiles(wiring), wiring.units());
+    WiringReport report =
+        new WiringReport(Auditor.ofFiles(wiring), wiring.units(), AlertRelabeling.of(wiring));
     return report.audit.servers().isEmpty() && report.findings().isEmpty()
         ? Optional.empty()
         : Optional.of(report);
@@ -129,7 +133,7 @@ public record WiringReport(Audit audit, List<RuleUnit> units) {
     for (AlertName each : unread) {
       entries.add(new Entry(each.name(), Optional.empty(), Optional.ofNullable(reasons.get(each))));
     }
-    return new UnsentRules(entries);
+    return new UnsentRules(entries, undecided(), relabeling.steps());
   }
 
   private Map<AlertName, String> reasonsByAlert() {
@@ -176,14 +180,26 @@ public record WiringReport(Audit audit, List<RuleUnit> units) {
                 .formatted(Sentences.count(findings().size(), "finding")));
   }
 
+  /** The names of the alerts whose way from a known server is unknown. */
+  private List<String> undecided() {
+    return audit.alerts().stream()
+        .filter(each -> !audit.servers().isEmpty() && each.isWired().isPossible())
+        .filter(each -> isUndecided(each) || relabeling.undecided().contains(each.alert().name()))
+        .map(each -> each.alert().name())
+        .toList();
+  }
+
+  /** A run has the labels of the series, so a route that depends on them leaves no doubt. */
+  private static boolean isUndecided(AlertPath path) {
+    return Stream.of(path.loaded(), path.arrives())
+        .flatMap(each -> each.doubt().stream())
+        .anyMatch(doubt -> doubt != Doubt.LABEL_VALUES);
+  }
+
   /** What a map assumes about the alerts whose way from a known server is unknown, if any. */
   public Optional<String> assumption() {
-    long undecided =
-        audit.alerts().stream()
-            .filter(each -> each.isWired() == Answer.UNKNOWN)
-            .filter(each -> each.loaded().and(each.arrives()).answer() == Answer.UNKNOWN)
-            .count();
-    if (undecided == 0 || audit.servers().isEmpty()) {
+    int undecided = undecided().size();
+    if (undecided == 0) {
       return Optional.empty();
     }
     return Optional.of(

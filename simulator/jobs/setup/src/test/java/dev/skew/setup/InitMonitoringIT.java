@@ -69,8 +69,10 @@ class InitMonitoringIT {
     draft("- { job_name: other, static_configs: [{ targets: ['10.0.0.7:8080'] }] }");
 
     assertThat(project.profile())
-        .contains("client: { scraped: false }")
-        .containsOnlyOnce("scraped: false");
+        .contains("client: { scraped: false }", "postgres: { source: assumed }");
+    assertThat(project.profile().lines().filter(line -> line.contains("scraped: false")))
+        .containsExactly(
+            "  client: { scraped: false }", "  kube-state-metrics: { scraped: false }");
     assertThat(project.scenario()).contains("match nothing in the draft: other");
   }
 

@@ -149,13 +149,17 @@ class InitQuestionsTest {
   }
 
   @Test
-  void aCorrectionThatFitsNothingListsTheNamesAndOneThatClosesACycleIsReported() throws Exception {
-    assertThat(
-            repository.corrected("dsek.replicas=2", "stock.api:Front_Desk=required").read().notes())
+  void aCorrectionThatFitsNothingListsTheNames() throws Exception {
+    assertThat(repository.corrected("dsek.replicas=2").read().notes())
         .contains(
             "fit nothing in the draft: dsek.replicas",
-            "the draft has ingress, Front_Desk, stock.api, desk, db")
-        .contains("would close a cycle: stock.api -> Front_Desk");
+            "the draft has ingress, Front_Desk, stock.api, desk, db");
+  }
+
+  @Test
+  void aStatedCallThatClosesACycleIsRefused() {
+    assertThat(repository.corrected("stock.api:Front_Desk=required").refusal())
+        .contains("stock.api -> Front_Desk would close a cycle", "--set stock.api:Front_Desk=,");
   }
 
   @Test

@@ -81,10 +81,13 @@ public final class PagingPolicy {
 
   /** Whether notifying the named receiver of an alert counts as a page. */
   public static boolean isPaging(Routing routing, String name, Labels alert) {
+    return pages(routing, name, isUrgent(routing.asSent(alert).get("severity")));
+  }
+
+  private static boolean pages(Routing routing, String name, boolean isUrgent) {
     if (isBuiltIn(routing)) {
       return !name.equals(routing.root().receiver());
     }
-    boolean isUrgent = isUrgent(alert.get("severity"));
     Receiver receiver = routing.receivers().get(name);
     return receiver != null
         && receiver.integrations().stream()
@@ -135,12 +138,15 @@ public final class PagingPolicy {
 
   /** Whether the named receiver pages, at least for an urgent alert. */
   public static boolean isPager(Routing routing, String name) {
-    return isPaging(routing, name, Labels.of("severity", "critical"));
+    return pages(routing, name, /* isUrgent= */ true);
   }
 
   /** Why none of an alert's receivers pages; empty if one does. */
   public static Optional<String> whyNotPaging(Routing routing, Labels alert) {
     List<String> receivers = routing.receiversOf(alert);
+    if (receivers.isEmpty()) {
+      return Optional.of(Routing.DROPPED);
+    }
     return receivers.stream().anyMatch(name -> isPaging(routing, name, alert))
         ? Optional.empty()
         : Optional.of(

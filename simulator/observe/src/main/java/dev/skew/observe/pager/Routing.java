@@ -36,6 +36,8 @@ public record Routing(
     Labels externalLabels,
     UnsentRules unsent) {
 
+  static final String DROPPED = "alert_relabel_configs drops it";
+
   /** Pages go to the person on call, all else to the team's queue; a page inhibits its warning. */
   private static final String BUILT_IN =
       """
@@ -88,18 +90,35 @@ public record Routing(
     return unsent.reasonFor(rule);
   }
 
+  /** The routing for rules that the team may add, and of which its audit therefore says nothing. */
+  public Routing forNewRules() {
+    return withUnsent(unsent.forNewRules());
+  }
+
   public List<Route> routesOf(Labels alert) {
-    return root.routesOf(asSent(alert));
+    return isDropped(alert) ? List.of() : root.routesOf(asSent(alert));
+  }
+
+  private boolean isDropped(Labels alert) {
+    return !unsent.relabeling().isEmpty() && asSent(alert).isEmpty();
   }
 
   boolean mutes(Inhibition rule, Labels target, Collection<Labels> sources) {
+    if (externalLabels.isEmpty() && unsent.relabeling().isEmpty()) {
+      return rule.mutes(target, sources);
+    }
     return rule.mutes(
         asSent(target),
-        externalLabels.isEmpty() ? sources : sources.stream().map(this::asSent).toList());
+        sources.stream().map(this::asSent).filter(each -> !each.isEmpty()).toList());
   }
 
-  /** The labels with which Alertmanager gets an alert. */
+  /** The labels with which Alertmanager gets an alert; none if relabeling drops it. */
   public Labels asSent(Labels alert) {
+    return unsent.relabeling().apply(addExternalLabels(alert));
+  }
+
+  /** The labels of an alert before relabeling. */
+  public Labels addExternalLabels(Labels alert) {
     if (externalLabels.isEmpty()) {
       return alert;
     }
@@ -233,6 +252,9 @@ public record Routing(
    * @param firing the alerts that fire at that time
    */
   public List<Undelivered> undelivered(Labels alert, long atMillis, Collection<Labels> firing) {
+    if (isDropped(alert)) {
+      return List.of(new Undelivered(Cause.NOT_SENT, "", DROPPED));
+    }
     List<Undelivered> reasons = new ArrayList<>();
     for (Route route : routesOf(alert)) {
       Optional<Undelivered> reason =

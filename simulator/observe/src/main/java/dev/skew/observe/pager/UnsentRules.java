@@ -9,16 +9,37 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The alerting rules whose alerts never arrive at Alertmanager.
+ * The alerting rules whose alerts never arrive at Alertmanager, or not as they were raised.
  *
  * <p>A rule is evaluated from another copy of its file than the audited one, and often in a variant
  * with other settings. It therefore has the fate of the entry of its name that it resembles most.
  *
  * @param entries the unsent rules, and the rules that share a name with one
+ * @param undecided the names of the rules whose alerts may not arrive. Runs send them.
+ * @param relabeling changes or drops single alerts of any rule
  */
-public record UnsentRules(List<Entry> entries) {
+public record UnsentRules(List<Entry> entries, List<String> undecided, AlertSteps relabeling) {
 
   public static final UnsentRules NONE = new UnsentRules(List.of());
+
+  /** Creates the rules of which none is undecided or relabeled. */
+  public UnsentRules(List<Entry> entries) {
+    this(entries, List.of(), AlertSteps.NONE);
+  }
+
+  /** Whether a run sends every alert as it is. */
+  public boolean changesNothing() {
+    return entries.isEmpty() && relabeling.isEmpty();
+  }
+
+  /** What also applies to a rule that the team may add. */
+  public UnsentRules forNewRules() {
+    return new UnsentRules(List.of(), List.of(), relabeling);
+  }
+
+  public boolean isUndecided(Rule.Alerting rule) {
+    return undecided.contains(rule.name());
+  }
 
   /** A warning for each of the first few reasons for which alerts are not sent. */
   public List<String> warnings(int limit) {
@@ -87,6 +108,7 @@ public record UnsentRules(List<Entry> entries) {
 
   public UnsentRules {
     entries = List.copyOf(entries);
+    undecided = List.copyOf(undecided);
   }
 
   /** Why the alerts of a rule never arrive; empty if they do, or those of a copy of it. */
@@ -115,6 +137,6 @@ public record UnsentRules(List<Entry> entries) {
   public UnsentRules except(List<Rule.Alerting> sent) {
     List<Entry> all = new ArrayList<>(entries);
     sent.stream().filter(each -> reasonFor(each).isPresent()).map(Entry::sent).forEach(all::add);
-    return new UnsentRules(all);
+    return new UnsentRules(all, undecided, relabeling);
   }
 }

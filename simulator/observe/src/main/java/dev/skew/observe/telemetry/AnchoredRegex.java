@@ -36,6 +36,12 @@ public final class AnchoredRegex {
     }
   }
 
+  /** The expression from which {@link #compile} made a pattern. */
+  public static String expressionOf(Pattern anchored) {
+    String text = anchored.pattern();
+    return text.substring("^(?:".length(), text.length() - ")$".length());
+  }
+
   /** Go limits the product of nested repetitions. RE2/J expands them until memory runs out. */
   private static void checkRepeats(String expression) {
     Deque<Integer> enclosing = new ArrayDeque<>();

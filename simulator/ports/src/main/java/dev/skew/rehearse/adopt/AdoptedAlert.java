@@ -6,11 +6,13 @@ import dev.skew.observe.alert.SkippedRule;
 import dev.skew.observe.lint.RuleCoverage;
 import dev.skew.observe.lint.SelectorCoverage;
 import dev.skew.observe.telemetry.LabelMatcher;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -83,6 +85,16 @@ public final class AdoptedAlert {
 
   public List<Reading> readings() {
     return examples.readings();
+  }
+
+  /**
+   * The targets whose series can raise an alert with the given labels. For no labels, they are all
+   * targets that the rule reads.
+   */
+  public List<DiscoveredTarget> targetsBehind(Labels alert) {
+    Map<String, String> ofSeries = alert.toMap();
+    ofSeries.keySet().removeAll(rule.labels().keySet());
+    return examples.targetsBehind(ofSeries);
   }
 
   /** The weakest basis among the metrics that it reads. */

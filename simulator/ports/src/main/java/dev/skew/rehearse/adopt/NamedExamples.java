@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.MonitoringProfile;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The known series of the metrics that one alert reads, under a naming. */
@@ -41,6 +43,7 @@ final class NamedExamples {
   private final Naming naming;
   private @Nullable SelectorCoverage analysis;
   private volatile @Nullable List<Reading> knownReadings;
+  private volatile @Nullable List<KnownSeries.Example> knownSelected;
 
   NamedExamples(Shared shared, Set<Selection> selections, List<RuleGroup> groups, Naming naming) {
     this.shared = shared;
@@ -124,6 +127,42 @@ final class NamedExamples {
       readings.addAll(byJob.values());
     }
     return readings;
+  }
+
+  /**
+   * Narrows the selected series by each label that any of them has, starting with the job. Other
+   * values, such as the name of a pod, exist only in a run.
+   */
+  List<DiscoveredTarget> targetsBehind(Map<String, String> labels) {
+    List<KnownSeries.Example> candidates = selected();
+    List<String> names =
+        labels.keySet().stream().sorted(Comparator.comparing(each -> !each.equals("job"))).toList();
+    for (String name : names) {
+      List<KnownSeries.Example> matching =
+          candidates.stream()
+              .filter(each -> each.labels().get(name).equals(labels.get(name)))
+              .toList();
+      candidates = matching.isEmpty() ? candidates : matching;
+    }
+    return candidates.stream().map(each -> each.target().discovered()).distinct().toList();
+  }
+
+  /** The series that the selectors match, under the naming. */
+  private List<KnownSeries.Example> selected() {
+    List<KnownSeries.Example> known = knownSelected;
+    if (known == null) {
+      known = selections.stream().flatMap(this::selectedBy).toList();
+      knownSelected = known;
+    }
+    return known;
+  }
+
+  private Stream<KnownSeries.Example> selectedBy(Selection selection) {
+    return shared.known.of(selection.metric()).stream()
+        .map(
+            each ->
+                new KnownSeries.Example(naming.apply(each.labels(), each.target()), each.target()))
+        .filter(each -> selection.matches(each.labels()));
   }
 
   boolean isOnSystem() {

@@ -97,7 +97,7 @@ public final class RuledOutAlerts {
   }
 
   private boolean isScraped(KnownSeries.Example series) {
-    return series.target().discovered().settings(profile).scraping().isScraped();
+    return series.target().discovered().settings(profile).scraping().hasMetrics();
   }
 
   /** Skew takes a team's metric of a queue from that queue, but any application may export it. */

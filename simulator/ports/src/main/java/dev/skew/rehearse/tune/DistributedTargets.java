@@ -126,13 +126,13 @@ record DistributedTargets(Scenario system, CallGraph graph) {
     for (DiscoveredTarget each : DiscoveredTarget.of(system)) {
       Scraping scraping = each.settings(profile).scraping();
       String job = each.job().label();
-      if (scraping.isScraped() && each.exporter(profile).isPresent()) {
+      if (scraping.hasMetrics() && each.exporter(profile).isPresent()) {
         byName.computeIfAbsent(
             each.service(),
             name ->
                 standardIf(
                     !scraping.isAssumed(), exporter(name, "--job " + job + " --service " + name)));
-      } else if (scraping.isScraped() && isOfExporter(each.job())) {
+      } else if (scraping.hasMetrics() && isOfExporter(each.job())) {
         byName.computeIfAbsent(
             job, name -> standardIf(scraping.isStated(), exporter(name, "--job " + job)));
       }

@@ -91,9 +91,15 @@ public final class TuningGate {
     return results;
   }
 
-  /** Fails if the map counts alerts of which the audit cannot tell whether they are sent. */
+  /**
+   * Fails if a requirement on the rules counts alerts of which the audit cannot tell whether they
+   * are sent. The map has that doubt in each result.
+   */
   public Optional<RequirementResult> checkWiring(WiringReport wiring) {
-    boolean applies = onMap.isPresent() && !gate.requirements().isEmpty() && !gate.allowsAssumed();
+    boolean applies =
+        onMap.isPresent()
+            && !gate.requirements().stream().allMatch(Requirement::needsMap)
+            && !gate.allowsAssumed();
     return wiring
         .assumption()
         .filter(any -> applies)

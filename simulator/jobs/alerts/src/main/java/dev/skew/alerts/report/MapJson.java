@@ -172,7 +172,7 @@ record MapJson(CoverageMap map, Optional<MapCommands> commands) {
     if (failure.isGap()) {
       findings.add("gap");
     }
-    if (!failure.flips().isEmpty()) {
+    if (failure.dependsOnAssumption()) {
       findings.add("conditional");
     } else if (failure.isUnnoticedRisk()) {
       findings.add("unnoticed-risk");

@@ -103,7 +103,7 @@ final class TuneTasks {
           case ROUTE_ALERT -> Topic.ROUTE;
           case ADD_RULE, ADD_HEARTBEAT -> Topic.ADDITION;
           case WRITE_RULE -> Topic.OWN_RULE;
-          case ANSWER -> Topic.QUESTION;
+          case CONFIRM, ANSWER -> Topic.QUESTION;
           case FINISH -> Topic.OTHER;
         };
     return Task.fix(topic, 1, action.text())

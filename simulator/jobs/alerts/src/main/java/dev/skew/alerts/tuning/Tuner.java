@@ -33,7 +33,6 @@ import dev.skew.map.trial.TuningTrial;
 import dev.skew.map.trial.WaitingSteps;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.pager.UnsentRules;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.tune.rule.Candidates;
@@ -96,7 +95,7 @@ public final class Tuner {
     evaluators.add(evaluator(setup.ruleSet(), true, setup::untested, setup.adopted()));
     evaluators.add(
         evaluator(
-            RuleSet.of(builtIn, setup.ruleSet().routing().withUnsent(UnsentRules.NONE)),
+            RuleSet.of(builtIn, setup.ruleSet().routing().forNewRules()),
             /* variesThresholds= */ false,
             rule -> Optional.empty(),
             Optional.empty()));

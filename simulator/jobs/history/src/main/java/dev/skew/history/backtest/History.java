@@ -111,7 +111,7 @@ public record History(
 
   /** A routing that gets alerts with the external labels of this history's server. */
   public Routing withExternalLabels(Routing routing) {
-    return routing.withExternalLabels(routing.asSent(settings.externalLabels()));
+    return routing.withExternalLabels(routing.addExternalLabels(settings.externalLabels()));
   }
 
   /** Other samples, or a part of the time, under the same conditions. */

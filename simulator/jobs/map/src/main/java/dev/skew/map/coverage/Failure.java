@@ -53,6 +53,7 @@ public record Failure(
    * @param namesComponent whether its name, labels or annotations name the failing component
    * @param quietAfterMillis when it resolved although the harm continued, in most runs
    * @param isAssumed whether it rests on an assumed binding
+   * @param wiring the assumed targets and the undecided delivery that it needs
    */
   public record Alert(
       String rule,
@@ -61,7 +62,28 @@ public record Failure(
       boolean namesComponent,
       OptionalLong quietAfterMillis,
       boolean isAssumed,
-      Firings firings) {
+      Firings firings,
+      List<Premise> wiring) {
+
+    /** Creates the response of a rule whose targets and delivery are known. */
+    public Alert(
+        String rule,
+        Response level,
+        long millis,
+        boolean namesComponent,
+        OptionalLong quietAfterMillis,
+        boolean isAssumed,
+        Firings firings) {
+      this(rule, level, millis, namesComponent, quietAfterMillis, isAssumed, firings, List.of());
+    }
+
+    /** All that must be true for this response; empty if it is firm. */
+    public List<Premise> premises() {
+      Stream<Premise> metrics =
+          isAssumed ? Stream.of(new Premise(Premise.Kind.METRICS, rule)) : Stream.empty();
+      return Stream.concat(wiring.stream(), metrics).toList();
+    }
+
     public boolean isPaging() {
       return level == Response.PAGES || level == Response.SOMETIMES;
     }
@@ -214,14 +236,58 @@ public record Failure(
     return isUnpaged() && !isConditional();
   }
 
-  /** Whether an assumed setting decides if it is a gap. */
+  /** Whether an assumed setting or a premise decides if it is a gap. */
   public boolean isConditional() {
-    return flips().stream().anyMatch(each -> each.failure().isUnpaged() != isUnpaged());
+    return flips().stream().anyMatch(each -> each.failure().isUnpaged() != isUnpaged())
+        || (!isUnpaged() && cases().anyMatch(Failure::mayBeUnpaged));
   }
 
   /** Whether it is a gap or conditional. */
   public boolean mayBeGap() {
-    return cases().anyMatch(Failure::isUnpaged);
+    return cases().anyMatch(Failure::mayBeUnpaged);
+  }
+
+  private boolean mayBeUnpaged() {
+    return isUnpaged() || (hurts() && !ownPremises().isEmpty());
+  }
+
+  /** Whether an assumed setting or a premise decides its standing. */
+  public boolean dependsOnAssumption() {
+    return !flips().isEmpty() || !premises().isEmpty();
+  }
+
+  /**
+   * The premises of each alert that covers it, if none of those alerts is firm. The premises of one
+   * alert are enough.
+   */
+  public List<List<Premise>> premises() {
+    List<List<Premise>> all =
+        cases()
+            .filter(any -> standing() == Standing.FINE)
+            .flatMap(each -> each.ownPremises().stream())
+            .distinct()
+            .toList();
+    return all.stream()
+        .filter(
+            each -> all.stream().noneMatch(it -> it.size() < each.size() && each.containsAll(it)))
+        .toList();
+  }
+
+  /** Harm to users needs a page, and stopped work any notification. */
+  private List<List<Premise>> ownPremises() {
+    if (standing() != Standing.FINE || !(hurts() || stopsWork())) {
+      return List.of();
+    }
+    List<Alert> covering =
+        hurts()
+            ? pages()
+            : alerts().stream().filter(each -> each.level != Response.SILENT).toList();
+    boolean hasFirmAlert =
+        covering.stream()
+            .anyMatch(each -> each.level != Response.SOMETIMES && each.premises().isEmpty());
+    return hasFirmAlert
+        ? List.of()
+        : covering.stream().map(Alert::premises).filter(each -> !each.isEmpty()).toList();
   }
 
   public Standing standing() {
@@ -262,7 +328,7 @@ public record Failure(
   public Harm harmAtStake() {
     return isConditional()
         ? cases()
-            .filter(Failure::isUnpaged)
+            .filter(Failure::mayBeUnpaged)
             .map(Failure::harm)
             .max(Comparator.comparingDouble(Harm::share))
             .orElseThrow()

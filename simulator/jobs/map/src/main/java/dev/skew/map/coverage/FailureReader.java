@@ -10,6 +10,7 @@ import dev.skew.rehearse.tune.rule.RuleInputs;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Severity;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,13 +42,11 @@ public record FailureReader(
   }
 
   /**
-   * A reader without assumed bindings and suggested rules, which are known only at the end of a
-   * tuning and do not decide whether a fault is a gap.
+   * A reader without premises and suggested rules, which do not decide whether a fault is a gap.
    */
   public static FailureReader provisional(
       Components components, List<TrialOutcome> outcomes, int ruleSet, RuleSet team) {
-    return new FailureReader(
-        components, outcomes, MappedRules.of(ruleSet, team, Set.of()), List.of());
+    return new FailureReader(components, outcomes, MappedRules.asAssumed(ruleSet, team), List.of());
   }
 
   /** The requests of a run without a fault; none if the tuning stopped before that. */
@@ -210,9 +209,11 @@ public record FailureReader(
       MappedRules.Alert rule, ApplicableFault fault, List<CausedAlerts> caused) {
     ResponseTimes times = new ResponseTimes();
     boolean namesComponent = false;
+    Set<Premise> premises = new LinkedHashSet<>();
     for (CausedAlerts each : caused) {
       List<RaisedAlert> alerts = each.ofRule(rule);
       times.addRun(each.run().startMillis(), alerts, each.run().quietAfterMillis(alerts));
+      premises.addAll(fewestPremises(rule, alerts));
       namesComponent |=
           alerts.stream().anyMatch(alert -> mentions(alert.firing(), fault.component()));
     }
@@ -223,7 +224,18 @@ public record FailureReader(
         namesComponent,
         times.quietAfterMillis(),
         rule.isAssumed(),
-        times.firings());
+        times.firings(),
+        List.copyOf(premises));
+  }
+
+  /** Any one of the alerts with the strongest response is enough. */
+  private static List<Premise> fewestPremises(MappedRules.Alert rule, List<RaisedAlert> alerts) {
+    boolean pages = alerts.stream().anyMatch(RaisedAlert::isPaging);
+    return alerts.stream()
+        .filter(each -> each.isPaging() == pages)
+        .map(each -> rule.premises().apply(each.firing().labels()))
+        .min(Comparator.comparingInt(List::size))
+        .orElse(List.of());
   }
 
   private boolean mentions(Firing alert, String component) {

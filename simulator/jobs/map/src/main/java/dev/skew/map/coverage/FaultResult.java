@@ -23,7 +23,7 @@ public record FaultResult(
   public enum Outcome implements Keyword {
     /** It hurts users, and does not page in every run. */
     GAP,
-    /** An assumed setting decides whether it is a gap. */
+    /** An assumed setting or a {@link Premise} decides whether it is a gap. */
     CONDITIONAL,
     /** It hurts users, and pages in every run. */
     PAGES,

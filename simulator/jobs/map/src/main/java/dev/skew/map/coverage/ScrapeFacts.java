@@ -26,12 +26,17 @@ public record ScrapeFacts(List<String> assumed, List<String> unscraped) {
         continue;
       }
       Scraping scraping = target.settings(system.monitoring()).scraping();
-      if (!scraping.isScraped()) {
+      if (!scraping.hasMetrics()) {
         unscraped.add(target.service());
       } else if (scraping.isAssumed()) {
         assumed.add(target.service());
       }
     }
     return new ScrapeFacts(List.copyOf(assumed), List.copyOf(unscraped));
+  }
+
+  /** The service of a target, or else the job of its exporter. */
+  public static String nameOf(DiscoveredTarget target) {
+    return ScrapeJob.ofServices().contains(target.job()) ? target.service() : target.job().label();
   }
 }

@@ -81,7 +81,7 @@ public record MapDrawing(
         new FailureReader(
             planner.components(),
             outcomes,
-            MappedRules.of(runs.get(0).setIndex(), ruleSet, assumed),
+            MappedRules.of(runs.get(0).setIndex(), ruleSet, plan.adoption(), assumed),
             completion.isPartial() ? List.of() : symptoms);
     return new CoverageMap(
         planner.system().name(),

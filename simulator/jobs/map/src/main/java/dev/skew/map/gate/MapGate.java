@@ -110,7 +110,7 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
   private boolean isUnnoticedWork(Failure failure) {
     return gate.allowsAssumed()
         ? failure.stopsWorkUnnoticed()
-        : failure.cases().anyMatch(Failure::stopsWorkUnnoticed);
+        : (failure.cases().anyMatch(Failure::stopsWorkUnnoticed) || !failure.premises().isEmpty());
   }
 
   private List<Failure> newGaps() {
@@ -171,16 +171,14 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
 
   /** Why a failure that counts as a gap may be none. */
   private Optional<String> doubtAbout(Failure gap) {
-    boolean isOpen = gap.isConditional() || (gap.stopsWork() && !gap.flips().isEmpty());
+    boolean isOpen = gap.isConditional() || (gap.stopsWork() && gap.dependsOnAssumption());
     if (isOpen && !gate.allowsAssumed()) {
       return ConditionText.of(gap);
     }
     if (map.result(gap.name()).orElseThrow().isProvisional() && !gate.allowsAssumed()) {
       return Optional.of("has not run under other settings yet");
     }
-    return gap.response() == Failure.Response.PAGES
-        ? Optional.of("pages only on assumed bindings or traffic")
-        : Optional.empty();
+    return Optional.empty();
   }
 
   /** One line for each gap that counts against a requirement. */
@@ -202,9 +200,7 @@ public record MapGate(Gate gate, CoverageMap map, Optional<CoverageMap> baseline
     if (failure.stopsWork() && !failure.isConditional()) {
       return !isUnnoticedWork(failure);
     }
-    return gate.allowsAssumed()
-        ? !failure.isUnpaged()
-        : !failure.mayBeGap() && !failure.pages().stream().allMatch(Failure.Alert::isAssumed);
+    return gate.allowsAssumed() ? !failure.isUnpaged() : !failure.mayBeGap();
   }
 
   /** The faults that could break a requirement unnoticed, each with the reason. */

@@ -1,6 +1,7 @@
 package dev.skew.map.report;
 
 import dev.skew.map.coverage.Failure;
+import dev.skew.map.coverage.Premise;
 import dev.skew.map.coverage.Variation;
 import dev.skew.rehearse.assume.Alternative;
 import java.util.Comparator;
@@ -9,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Says how the result of a fault depends on assumed settings. */
+/** Says how the result of a fault depends on assumed settings and on premises. */
 public final class ConditionText {
   /** A smaller difference in the share of harmed requests is not worth a remark. */
   private static final double NOTABLE_SHARE = 0.25;
@@ -22,6 +24,27 @@ public final class ConditionText {
    * flips it.
    */
   public static Optional<String> of(Failure failure) {
+    return Stream.concat(ofSettings(failure).stream(), ofPremises(failure).stream())
+        .reduce((settings, premises) -> settings + "; " + premises);
+  }
+
+  private static Optional<String> ofPremises(Failure failure) {
+    String result = failure.mayBeGap() ? "pages" : "is noticed";
+    return failure.premises().stream()
+        .map(all -> all.stream().map(ConditionText::clause).collect(Collectors.joining(" and ")))
+        .reduce((one, other) -> one + ", or " + other)
+        .map(condition -> result + " only if " + condition);
+  }
+
+  static String clause(Premise premise) {
+    return switch (premise.kind()) {
+      case TARGET -> "Prometheus scrapes " + premise.subject();
+      case DELIVERY -> premise.subject() + " is loaded and delivered";
+      case METRICS -> "the metrics of " + premise.subject() + " behave as Skew assumes";
+    };
+  }
+
+  private static Optional<String> ofSettings(Failure failure) {
     List<Variation> flips =
         failure.flips().stream()
             .filter(

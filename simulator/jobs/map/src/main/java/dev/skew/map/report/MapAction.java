@@ -34,6 +34,8 @@ public record MapAction(MapFix fix, List<Failure> failures) {
     WRITE_RULE,
     /** Rules are suggested only after the last run. */
     FINISH,
+    /** A target, a delivery or the meaning of a metric is only assumed. */
+    CONFIRM,
     ANSWER
   }
 
@@ -42,6 +44,13 @@ public record MapAction(MapFix fix, List<Failure> failures) {
     Map<MapFix, List<Failure>> byFix = new LinkedHashMap<>();
     for (Failure gap : map.gaps()) {
       byFix.computeIfAbsent(MapFix.closing(gap, map), key -> new ArrayList<>()).add(gap);
+    }
+    for (Failure failure : map.failures()) {
+      failure.premises().stream()
+          .flatMap(List::stream)
+          .distinct()
+          .map(MapFix.Confirm::new)
+          .forEach(each -> byFix.computeIfAbsent(each, key -> new ArrayList<>()).add(failure));
     }
     OpenSetting.of(map).forEach(each -> byFix.put(new MapFix.Answer(each), each.failures()));
     MapFix.Connect.of(map).ifPresent(each -> byFix.put(each, List.of()));
@@ -65,7 +74,7 @@ public record MapAction(MapFix fix, List<Failure> failures) {
             .filter(Failure::mayBeGap)
             .mapToDouble(each -> each.harmAtStake().share() * (1 + each.alike().size()))
             .sum();
-    return kind() == Kind.ANSWER ? WEIGHT_OF_DOUBT * sum : sum;
+    return (kind() == Kind.ANSWER || kind() == Kind.CONFIRM) ? WEIGHT_OF_DOUBT * sum : sum;
   }
 
   /** The names of its faults, with those of equivalent components. */

@@ -75,7 +75,7 @@ public record MapComponent(
     }
 
     public static Finding of(Failure failure, CoverageMap map) {
-      if (!failure.flips().isEmpty()) {
+      if (failure.dependsOnAssumption()) {
         return CONDITIONAL;
       }
       if (failure.hurts()) {

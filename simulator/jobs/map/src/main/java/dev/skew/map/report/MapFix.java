@@ -4,6 +4,7 @@ import dev.skew.map.coverage.CoverageMap;
 import dev.skew.map.coverage.Failure;
 import dev.skew.map.coverage.FaultResult;
 import dev.skew.map.coverage.OpenSetting;
+import dev.skew.map.coverage.Premise;
 import dev.skew.map.coverage.SymptomRule;
 import dev.skew.rehearse.assume.SettingValue;
 import dev.skew.rehearse.meter.Sentences;
@@ -213,6 +214,40 @@ public sealed interface MapFix {
     @Override
     public String need() {
       return "a rule that the complete map may suggest";
+    }
+  }
+
+  /** Finds out whether the premise of a page is true. */
+  record Confirm(Premise premise) implements MapFix {
+    @Override
+    public MapAction.Kind kind() {
+      return MapAction.Kind.CONFIRM;
+    }
+
+    @Override
+    public String subject() {
+      return premise.subject();
+    }
+
+    @Override
+    public String instruction(int faults) {
+      return "Confirm that %s, to decide %s."
+          .formatted(ConditionText.clause(premise), Sentences.count(faults, "result"));
+    }
+
+    @Override
+    public List<Text> how() {
+      String step =
+          switch (premise.kind()) {
+            case TARGET ->
+                "In a draft, answer with skew init --set %s.metrics=scraped, or none. Otherwise correct its source in the profile."
+                    .formatted(subject());
+            case DELIVERY -> "Run skew audit to see which files it lacks for that answer.";
+            case METRICS ->
+                "Confirm its bindings in the profile, and read its verdict with --verbose.";
+          };
+      return List.of(
+          Text.of(step), Text.of("Until then, a requirement counts it only with --allow-assumed."));
     }
   }
 

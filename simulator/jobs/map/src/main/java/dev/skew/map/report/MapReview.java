@@ -55,7 +55,7 @@ public record MapReview(CoverageMap map) {
     }
 
     private static Loss withoutHarmToRequests(Failure failure) {
-      if (!failure.flips().isEmpty()) {
+      if (failure.dependsOnAssumption()) {
         return CONDITIONAL;
       }
       if (failure.isUnnoticedRisk()) {

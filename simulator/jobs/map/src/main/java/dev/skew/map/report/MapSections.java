@@ -122,7 +122,7 @@ public record MapSections(
   }
 
   private Section conditional() {
-    List<Failure> failures = map.where(each -> !each.flips().isEmpty());
+    List<Failure> failures = map.where(Failure::dependsOnAssumption);
     List<String> columns = List.of("requests", "fault", "caught by", "result");
     return Section.of("Failures that depend on an assumption")
         .counting(failures, "failure")

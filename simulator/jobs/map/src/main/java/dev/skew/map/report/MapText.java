@@ -50,11 +50,12 @@ public final class MapText {
     int conditional = map.results(Outcome.CONDITIONAL).size();
     if (conditional > 0) {
       lines.add(
-          "%s on settings that Skew only assumes."
+          "%s on %s that Skew only assumes."
               .formatted(
                   conditional == 1
                       ? "1 failure may be a gap, depending"
-                      : "%,d failures may be gaps, depending".formatted(conditional)));
+                      : "%,d failures may be gaps, depending".formatted(conditional),
+                  map.where(each -> !each.premises().isEmpty()).isEmpty() ? "settings" : "facts"));
     }
     unnoticedWork(map).ifPresent(lines::add);
     lines.add(tally(map));

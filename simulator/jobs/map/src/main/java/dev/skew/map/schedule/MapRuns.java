@@ -11,6 +11,7 @@ import dev.skew.map.coverage.FaultRun;
 import dev.skew.map.coverage.Harm;
 import dev.skew.map.coverage.MapPreview;
 import dev.skew.map.coverage.MapStage;
+import dev.skew.map.coverage.MappedRules;
 import dev.skew.map.plan.SystemPlanner;
 import dev.skew.map.plan.SystemVariants;
 import dev.skew.map.plan.TuningPlan;
@@ -47,6 +48,7 @@ public final class MapRuns {
 
   private final TuningPlan plan;
   private final SystemPlanner planner;
+  private final MappedRules rules;
   private final RunOrder order;
 
   /** Whether the user has named the faults, which then all run regardless of earlier outcomes. */
@@ -99,6 +101,7 @@ public final class MapRuns {
     this.plan = plan;
     this.runner = new CountedRunner(runner);
     this.planner = plan.systemPlanner().orElseThrow();
+    this.rules = MappedRules.planned(RuleRuns.TUNED, planner.rules().current(), plan.adoption());
     this.order = new RunOrder(planner, plan.faults().toList());
     this.variants = planner.variants();
     this.firstSeed = seeds.first();
@@ -315,8 +318,7 @@ public final class MapRuns {
   }
 
   private FailureReader readerOf(List<TrialOutcome> outcomes) {
-    return FailureReader.provisional(
-        planner.components(), outcomes, RuleRuns.TUNED, planner.rules().current());
+    return new FailureReader(planner.components(), outcomes, rules, List.of());
   }
 
   /** What it lacks if it stops now. */

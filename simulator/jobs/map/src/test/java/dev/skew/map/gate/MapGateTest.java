@@ -139,7 +139,8 @@ class MapGateTest {
     RequirementResult strict = result("coverage>=100%", map, map, true, false);
 
     assertThat(strict.status()).isEqualTo(Status.NOT_TESTED);
-    assertThat(strict.failure()).contains("down-a pages only on assumed bindings");
+    assertThat(strict.failure())
+        .contains("down-a pages only if the metrics of Down behave as Skew assumes");
     assertThat(result("coverage>=100%", map, map, false, true).status()).isEqualTo(Status.MET);
   }
 

@@ -3,6 +3,7 @@ package dev.skew.setup.draft;
 import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Decision;
+import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.SourceLine;
@@ -147,12 +148,9 @@ final class CallTree {
     pending(caller).remove(call);
     if (call.to.reach().contains(caller)) {
       if (call.basis == Call.Basis.CORRECTION) {
-        notes.ask(
-            Weights.UNUSED_CORRECTION,
-            "Stated calls that are left out, because they would close a cycle",
-            "--set CALLER:CALLEE=none for another call of the cycle",
-            Decisions.withdrawal(caller.pair(call.to), "The call %s would close a cycle."),
-            caller.arrow(call.to));
+        throw new InitException(
+            "the call %s would close a cycle, which a scenario cannot have; withdraw it with --set %s=, or remove another call of the cycle with --set CALLER:CALLEE=none"
+                .formatted(caller.arrow(call.to), caller.pair(call.to)));
       }
       notes.omit("Calls that would close a cycle", caller.arrow(call.to));
       return false;

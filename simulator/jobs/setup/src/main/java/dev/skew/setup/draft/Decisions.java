@@ -34,6 +34,18 @@ final class Decisions {
     return yesOrNo(ingress.pair(backend), "Do users call %s?".formatted(backend.ownName));
   }
 
+  /** Takes the backends of an ingress, the likeliest first. */
+  static Decision busiest(Node ingress, List<Node> backends) {
+    return new Decision(
+        Kind.SYSTEM,
+        ingress.ownName,
+        "Where do most requests to %s go?".formatted(ingress.ownName),
+        backends.stream()
+            .limit(MAX_CANDIDATES)
+            .map(each -> Choice.of(each.ownName, ingress.pair(each) + "=60%"))
+            .toList());
+  }
+
   static Decision consumer(Node broker, Node consumer) {
     return yesOrNo(
         broker.pair(consumer),

@@ -26,6 +26,9 @@ final class FrontEnds {
   /** The part of the requests that goes to a main front end which has others beside it. */
   private static final double MAIN_SHARE = 0.8;
 
+  /** With a smaller guess, the loss of a backend could pass for harmless. */
+  private static final double LEAST_SHARE = 0.05;
+
   private static final int MAX_PATHS = 8;
 
   private final Nodes nodes;
@@ -305,14 +308,39 @@ final class FrontEnds {
             .mapToDouble(each -> each.share)
             .sum();
     double rest = Math.max(Call.OCCASIONAL_SHARE, 1 - stated);
-    Optional<Call> main =
-        open.stream().filter(each -> open.size() > 1 && isNamedFront(each.to)).findFirst();
-    open.forEach(
-        each ->
-            each.share =
-                rest * (main.isEmpty() ? 1.0 / open.size() : (1 - MAIN_SHARE) / (open.size() - 1)));
-    main.ifPresent(each -> each.share = rest * MAIN_SHARE);
+    guessShares(open, rest);
     double sum = ingress.calls().stream().mapToDouble(each -> each.share).sum();
     ingress.calls().forEach(each -> each.share /= sum);
+  }
+
+  /** Gives most of a share to the main front end, and the least to documentation and tools. */
+  private static void guessShares(List<Call> routes, double total) {
+    List<Call> usual =
+        routes.stream().allMatch(FrontEnds::isSideRoute)
+            ? routes
+            : routes.stream().filter(each -> !isSideRoute(each)).toList();
+    Optional<Call> main =
+        usual.stream()
+            .filter(each -> isNamedFront(each.to))
+            .min(Comparator.comparing(each -> !each.paths.containsKey("/")));
+    List<Call> busiest = main.map(List::of).orElse(usual);
+    double least = Math.min(LEAST_SHARE, 1.0 / routes.size());
+    double left = 1;
+    for (Call each : routes) {
+      if (!busiest.contains(each)) {
+        double share =
+            usual.contains(each) ? Math.max(least, (1 - MAIN_SHARE) / (usual.size() - 1)) : least;
+        each.share = total * share;
+        left -= share;
+      }
+    }
+    for (Call each : busiest) {
+      each.share = total * left / busiest.size();
+    }
+  }
+
+  private static boolean isSideRoute(Call route) {
+    return Words.SIDE.areIn(route.to.name)
+        || route.paths.keySet().stream().allMatch(Words.SIDE::areIn);
   }
 }

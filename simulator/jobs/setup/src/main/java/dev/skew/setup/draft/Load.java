@@ -7,6 +7,7 @@ import dev.skew.setup.metrics.RedisUsage;
 import dev.skew.setup.metrics.Traffic;
 import dev.skew.setup.question.Weights;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +170,7 @@ final class Load {
         ingress.calls().stream().mapToDouble(each -> measuredRate(each.to).orElse(0)).sum();
     if (known == 0) {
       notes.assume("The rate of requests to", ingress.name);
+      askAboutShares(ingress);
       return otherwise;
     }
     double knownShare =
@@ -184,6 +186,22 @@ final class Load {
       notes.assume("The measured rate is kept between 1 and 200,000 requests per second");
     }
     return Math.max(MIN_RATE, Math.min(MAX_RATE, rate));
+  }
+
+  private void askAboutShares(Node ingress) {
+    List<Call> routes =
+        ingress.calls().stream().sorted(Comparator.comparingDouble(each -> -each.share)).toList();
+    if (routes.size() < 2 || routes.stream().anyMatch(each -> each.isShareStated)) {
+      return;
+    }
+    for (Call route : routes) {
+      notes.ask(
+          Weights.ASSUMED_SHARES,
+          "No input shows where most requests go, so their shares are guessed",
+          "--set %s=60%%".formatted(ingress.pair(routes.get(0).to)),
+          Decisions.busiest(ingress, routes.stream().map(each -> each.to).toList()),
+          "%s %d%%".formatted(route.to.ownName, Math.round(100 * route.share)));
+    }
   }
 
   private void flow(Node node) {

@@ -1,10 +1,14 @@
 package dev.skew.setup.draft;
 
 import dev.skew.monitoring.scrape.Relabeling;
+import dev.skew.observe.relabel.RelabelConfig;
+import dev.skew.rehearse.adopt.Adoption;
+import dev.skew.rehearse.adopt.Reading;
 import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.ScrapeJob;
+import dev.skew.rehearse.scenario.Scraping;
 import dev.skew.setup.question.Weights;
 import dev.skew.setup.read.MonitoringSources;
 import java.util.ArrayList;
@@ -51,10 +55,15 @@ final class MonitoringDraft {
     List<Scrape> exporters =
         stated.map(each -> each.ofJobs().get(ScrapeJob.NODE)).orElse(List.of());
     return matcher.nodes().all().stream()
-        .filter(matcher::isOutside)
+        .filter(node -> matcher.isOutside(node) || isBesideCluster(node))
         .filter(
             node -> exporters.stream().noneMatch(each -> matcher.isOnHostOf(each.target(), node)))
         .toList();
+  }
+
+  /** What really runs in pods, such as an ingress controller, has no machine that can go down. */
+  private boolean isBesideCluster(Node node) {
+    return isInCluster() && !node.isHosted() && node.role() == Node.Role.INGRESS;
   }
 
   void addTo(ProfileFile profile) {
@@ -78,7 +87,8 @@ final class MonitoringDraft {
   private void addJobs(StatedScrapes scrapes, ProfileFile profile) {
     profile.set(ScrapeSettingsText.ofServer(scrapes.server()));
     for (Relabeling.Step step : scrapes.server().alerting().relabeling().steps()) {
-      if (step.config().map(each -> !each.sourceLabels().isEmpty()).orElse(true)) {
+      // Runs take the steps from the audit of the project's files.
+      if (step.config().map(each -> isOnlyOnServer(each, scrapes)).orElse(true)) {
         notes.ask(
             Weights.SKIPPED_ALERTING,
             "Runs route alerts without these relabeling steps",
@@ -86,6 +96,16 @@ final class MonitoringDraft {
             ScrapeSettingsText.source(step.origin()));
       }
     }
+    addTargets(scrapes, profile);
+    reserveOtherJobs(scrapes, profile);
+    dropTheRest(scrapes, profile);
+  }
+
+  private static boolean isOnlyOnServer(RelabelConfig step, StatedScrapes scrapes) {
+    return scrapes.server().isRunning() && !step.sourceLabels().isEmpty();
+  }
+
+  private void addTargets(StatedScrapes scrapes, ProfileFile profile) {
     scrapes
         .ofServices()
         .forEach(
@@ -111,6 +131,16 @@ final class MonitoringDraft {
                     job,
                     ScrapeSettingsText.ofTargets(
                         ofFirstJob(targets), /* isOneMachine= */ false, job.describesOthers())));
+    scrapes.ofJobs().keySet().stream()
+        .filter(scrapes::hasSeparateExporter)
+        .forEach(job -> profile.setJob(job, outlivingItsMachine()));
+  }
+
+  private static Map<String, Object> outlivingItsMachine() {
+    return Entries.of("responds", Scraping.Responds.ALWAYS.label());
+  }
+
+  private void reserveOtherJobs(StatedScrapes scrapes, ProfileFile profile) {
     Set<String> otherJobs = new TreeSet<>();
     scrapes
         .server()
@@ -124,9 +154,6 @@ final class MonitoringDraft {
       }
     }
     profile.reserveJobs(otherJobs);
-    if (scrapes.isComplete()) {
-      dropTheRest(scrapes, profile);
-    }
   }
 
   private List<Scrape> ofFirstJob(List<Scrape> targets) {
@@ -143,25 +170,72 @@ final class MonitoringDraft {
 
   /** Otherwise a rule such as {@code up == 0} would page for targets that do not exist. */
   private void dropTheRest(StatedScrapes scrapes, ProfileFile profile) {
-    Map<String, Object> unscraped =
-        Entries.of(
-            "scraped", false, "source", ScrapeSettingsText.source(scrapes.server().origin()));
-    List<ScrapeJob> jobs = new ArrayList<>(List.of(ScrapeJob.NODE));
-    for (Node node : matcher.nodes().all()) {
-      if (node.role() == Node.Role.SYSTEM) {
-        jobs.addAll(ScrapeJob.ofRole(node.name));
-      } else if (node.role() != Node.Role.EXTERNAL
-          && !scrapes.ofServices().containsKey(node.shownAs().server())) {
-        profile.setService(node.name, unscraped);
+    matcher.nodes().all().stream()
+        .filter(node -> node.role() != Node.Role.SYSTEM && node.role() != Node.Role.EXTERNAL)
+        .filter(scrapes::leavesOut)
+        .forEach(node -> profile.setService(node.name, unscrapedBy(scrapes)));
+    if (scrapes.isComplete()) {
+      unstatedExporters().forEach(job -> profile.setJob(job, unscrapedBy(scrapes)));
+    }
+  }
+
+  private static Map<String, Object> unscrapedBy(StatedScrapes scrapes) {
+    return Entries.of(
+        "scraped", false, "source", ScrapeSettingsText.source(scrapes.server().origin()));
+  }
+
+  /**
+   * Settles the exporters that no input shows. If only a discovery could find one outside the
+   * inputs, the rules must suggest that it exists. Any that remains is marked as assumed.
+   *
+   * @param adoption the adopted names of the rules and dashboards, if there are any
+   */
+  void settleExporters(ProfileFile profile, Optional<Adoption> adoption) {
+    Set<String> read =
+        adoption.stream()
+            .flatMap(each -> each.alerts().stream())
+            .flatMap(each -> each.readings().stream())
+            .filter(each -> !MonitoringQuestions.isOfAllTargets(each))
+            .map(Reading::job)
+            .collect(Collectors.toSet()); // never iterated
+    Optional<StatedScrapes> known = stated.filter(StatedScrapes::isCompleteForManifests);
+    for (ScrapeJob job : unstatedExporters()) {
+      boolean isRead = read.contains(job.label());
+      if (!isRead && known.isPresent()) {
+        profile.setJob(job, unscrapedBy(known.get()));
+      } else if (!isRead && job.describesOthers() && !isInCluster()) {
+        profile.setJob(job, Entries.of("scraped", false));
+      } else {
+        profile.setJob(job, Entries.of("source", Scraping.ASSUMED));
       }
     }
-    boolean isInCluster = matcher.nodes().all().stream().anyMatch(Node::isHosted);
+  }
+
+  /** The containers of a Compose project share one host, which the loss of a service leaves up. */
+  void shareHost(ProfileFile profile) {
+    boolean isCompose =
+        matcher.wiring().containers().stream().anyMatch(each -> each.network().isPresent());
+    if (isCompose && !isInCluster() && profile.isScraped(ScrapeJob.NODE)) {
+      profile.setJob(ScrapeJob.NODE, outlivingItsMachine());
+    }
+  }
+
+  /** The simulated exporters of the system for which the inputs have no job. */
+  private List<ScrapeJob> unstatedExporters() {
+    List<ScrapeJob> jobs = new ArrayList<>(List.of(ScrapeJob.NODE));
+    matcher
+        .nodes()
+        .with(Node.Role.SYSTEM)
+        .forEach(node -> jobs.addAll(ScrapeJob.ofRole(node.name)));
     jobs.addAll(
-        isInCluster
+        isInCluster()
             ? StatedScrapes.exporterJobs().filter(ScrapeJob::describesOthers).toList()
             : List.of(ScrapeJob.KUBE_STATE));
-    jobs.stream()
-        .filter(job -> !scrapes.ofJobs().containsKey(job))
-        .forEach(job -> profile.setJob(job, unscraped));
+    stated.ifPresent(each -> jobs.removeAll(each.ofJobs().keySet()));
+    return jobs;
+  }
+
+  private boolean isInCluster() {
+    return matcher.nodes().all().stream().anyMatch(Node::isHosted);
   }
 }

@@ -9,6 +9,7 @@ import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.pager.Receiver;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Quotes;
+import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.adopt.AssumedBinding;
@@ -19,9 +20,10 @@ import dev.skew.rehearse.init.Decision.Choice;
 import dev.skew.rehearse.init.Decision.Kind;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.scenario.CallGraph;
+import dev.skew.rehearse.scenario.DiscoveredTarget;
+import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.MetricSettings;
 import dev.skew.rehearse.scenario.Scenario;
-import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.tune.rule.Trend;
 import dev.skew.rehearse.tune.rule.Triggers;
 import dev.skew.runs.result.DisplayText;
@@ -239,34 +241,42 @@ public final class MonitoringQuestions {
         "%s%s=dependency_up@%s:%s".formatted(MonitoringCorrection.METRIC, metric, caller, callee));
   }
 
-  /**
-   * The services that no input says are scraped, and the same for the exporters that pages read.
-   */
+  /** The services that no input says are scraped, and any such target that a page reads. */
   private void askAboutTargets() {
-    Stream<String> exporters =
-        StatedScrapes.exporterJobs()
-            .filter(job -> !system.monitoring().job(job).scraping().isStated())
-            .map(ScrapeJob::label)
-            .filter(
-                job ->
-                    paging.stream()
-                        .flatMap(each -> each.readings().stream())
-                        .anyMatch(each -> each.job().equals(job) && !isOfAllTargets(each)));
-    Stream.concat(exporters, ScrapeFacts.of(system).assumed().stream())
+    List<String> ofPages =
+        paging.stream()
+            .flatMap(
+                alert ->
+                    alert.targetsBehind(Labels.EMPTY).stream()
+                        .filter(target -> isOpen(target, alert)))
+            .map(ScrapeFacts::nameOf)
+            .toList();
+    int weight = ofPages.isEmpty() ? Weights.ASSUMED_TARGET : Weights.ASSUMED_TARGET_OF_PAGE;
+    List<String> services = ScrapeFacts.of(system).assumed();
+    Stream.concat(ofPages.stream().filter(each -> !services.contains(each)), services.stream())
         .map(ownName)
         .distinct()
-        .forEach(this::askAboutTarget);
+        .forEach(name -> askAboutTarget(name, weight));
   }
 
-  private static boolean isOfAllTargets(Reading reading) {
+  /**
+   * The loss of a component that the draft has added is no gap, so its {@code up} decides nothing.
+   */
+  private boolean isOpen(DiscoveredTarget target, AdoptedAlert alert) {
+    boolean isAdded = DraftFacts.of(system).added().contains(ScrapeFacts.nameOf(target));
+    return target.settings(system.monitoring()).scraping().isAssumed()
+        && !(isAdded && alert.metrics().equals(Set.of("up")));
+  }
+
+  static boolean isOfAllTargets(Reading reading) {
     return reading.selector().metric().equals("up")
         && reading.selector().matchers().stream().noneMatch(each -> each.name().equals("job"));
   }
 
-  private void askAboutTarget(String name) {
+  private void askAboutTarget(String name, int weight) {
     String subject = name + MonitoringCorrection.METRICS;
     notes.ask(
-        Weights.ASSUMED_TARGET,
+        weight,
         "Prometheus is assumed to get the metrics of",
         "--set %s=scraped, or none".formatted(subject),
         new Decision(

@@ -93,9 +93,23 @@ final class ProfileFile {
     correct(section(jobs, job.label()), isScraped, source);
   }
 
+  /** A target that a job of the files names stays one, although it has no metrics. */
   private static void correct(Map<String, Object> section, boolean isScraped, String source) {
+    boolean isInJob =
+        isSettled(section)
+            && !section.containsKey("scraped")
+            && !MEASURED.equals(section.get("source"));
     section.remove("scraped");
-    section.putAll(Entries.of("scraped", isScraped ? null : false, "source", source));
+    section.put("source", source);
+    if (!isScraped && isInJob) {
+      section.put("responds", Scraping.Responds.NEVER.label());
+    } else if (!isScraped) {
+      section.put("scraped", false);
+    }
+  }
+
+  boolean isScraped(ScrapeJob job) {
+    return !section(jobs, job.label()).containsKey("scraped");
   }
 
   /** Removes the machines of some nodes from the targets of the node exporter's job. */

@@ -33,7 +33,7 @@ record ScrapeMatcher(Inventory inventory, Nodes nodes, Wiring wiring) {
         .orElse(List.of());
   }
 
-  private List<Component> componentsOf(Manifest object) {
+  List<Component> componentsOf(Manifest object) {
     String namespace = wiring.overlays().namespaceOf(object).orElse("");
     return object.kind().equals("Service")
         ? inventory.resolve(object.name(), namespace)

@@ -233,7 +233,11 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
       profile.adopt(adoption.orElseThrow().profileText(group), order, named);
     }
     nameRoutesAndQueues(profile, nodes, scraped);
+    monitoring.settleExporters(profile, adoption);
     new CorrectedMetrics(profile, nodes, adoption, notes).apply(corrections);
+    if (zones.size() <= 1) {
+      monitoring.shareHost(profile);
+    }
     profile.dropMachines(monitoring.withoutNodeExporter());
     Map<String, Object> places =
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);

@@ -3,6 +3,7 @@ package dev.skew.setup.draft;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.prometheus.RulePatterns;
 import dev.skew.monitoring.scrape.KnownExporter;
+import dev.skew.monitoring.scrape.Sighting;
 import dev.skew.monitoring.scrape.TargetPrograms;
 import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.Products;
@@ -10,10 +11,12 @@ import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.setup.read.MonitoringSources;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +33,9 @@ final class StatedScrapes {
 
   /** The targets that could be any part of the system, or pass on its metrics. */
   private final List<Scrape> unexplained = new ArrayList<>();
+
+  /** The jobs whose exporter is a container or a workload of its own. Never iterated. */
+  private final Set<ScrapeJob> separateExporters = new HashSet<>();
 
   private StatedScrapes(PrometheusServer server, ScrapeMatcher matcher, MonitoringSources inputs) {
     this.server = server;
@@ -93,6 +99,9 @@ final class StatedScrapes {
       addDirect(scrape, node.get());
     } else if (exporter.isPresent()) {
       addExporter(scrape, exporter.get(), components);
+    } else if (programs.programAt(scrape.job(), scrape.target()).role()
+        == TargetPrograms.Role.KUBELET) {
+      jobNamed("kubelet").ifPresent(job -> addTo(job, scrape));
     } else if (programs.programAt(scrape.job(), scrape.target()).isRelay()
         || !isKnownProgram(scrape, components)) {
       unexplained.add(scrape);
@@ -218,15 +227,21 @@ final class StatedScrapes {
     } else if (!exporter.servers().isEmpty()) {
       unexplained.add(scrape);
     } else {
-      exporterJobs()
-          .filter(
-              job ->
-                  Pattern.compile(job.pattern(), Pattern.CASE_INSENSITIVE)
-                      .matcher(exporter.title())
-                      .find())
-          .findFirst()
-          .ifPresent(job -> ofJobs.computeIfAbsent(job, key -> new ArrayList<>()).add(scrape));
+      Optional<ScrapeJob> job = jobNamed(exporter.title());
+      job.ifPresent(each -> addTo(each, scrape));
+      job.filter(any -> !running.isEmpty()).ifPresent(separateExporters::add);
     }
+  }
+
+  private void addTo(ScrapeJob job, Scrape scrape) {
+    ofJobs.computeIfAbsent(job, key -> new ArrayList<>()).add(scrape);
+  }
+
+  private static Optional<ScrapeJob> jobNamed(String program) {
+    return exporterJobs()
+        .filter(
+            job -> Pattern.compile(job.pattern(), Pattern.CASE_INSENSITIVE).matcher(program).find())
+        .findFirst();
   }
 
   /** The simulated jobs of machines, data stores and the platform. */
@@ -243,10 +258,43 @@ final class StatedScrapes {
    * Whether every source of the server's series is accounted for, so that the rest is not scraped.
    */
   boolean isComplete() {
+    return isCompleteForManifests() && unexplained.isEmpty();
+  }
+
+  /** Whether any further target is an object of the cluster that the inputs do not deploy. */
+  boolean isCompleteForManifests() {
     return belongsToDraft()
         && !server.hasUnknownJobs()
         && server.otherSources().isEmpty()
-        && unexplained.isEmpty();
+        && unexplained.stream().allMatch(this::standsForOtherObjects);
+  }
+
+  private boolean standsForOtherObjects(Scrape scrape) {
+    return programs.programAt(scrape.job(), scrape.target()).role() == TargetPrograms.Role.UNSEEN;
+  }
+
+  /** Whether the inputs show that no job scrapes a service. */
+  boolean leavesOut(Node node) {
+    Node running = node.shownAs().server();
+    if (ofServices.containsKey(running)) {
+      return false;
+    }
+    return isComplete() || (isCompleteForManifests() && isRejectedByDiscovery(running));
+  }
+
+  private boolean isRejectedByDiscovery(Node node) {
+    return !matcher.wiring().cluster().named(node.component.name()).isEmpty()
+        && server.jobs().stream()
+            .flatMap(job -> job.sightings().stream())
+            .filter(Sighting::mayBeKept)
+            .noneMatch(
+                each ->
+                    matcher.nodeOf(matcher.componentsOf(each.object())).equals(Optional.of(node)));
+  }
+
+  /** Whether the exporter of a data store keeps running when its server is lost. */
+  boolean hasSeparateExporter(ScrapeJob job) {
+    return separateExporters.contains(job) && !job.equals(ScrapeJob.NODE) && !job.describesOthers();
   }
 
   PrometheusServer server() {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 enum Words {
   LINK,
   OCCASIONAL,
+  SIDE,
   WORKER,
   SCHEDULER,
   CONSUMPTION,
