@@ -69,7 +69,7 @@ final class Blame {
       return edits.get(0);
     }
     List<Edit> suspects = suspectsOf(loss);
-    if (loss.kind() == Loss.Kind.UNDECIDED) {
+    if (loss.kind() == Loss.Kind.UNDECIDED || deletesFileOf(suspects.get(0), loss)) {
       return suspects.get(0);
     }
     Stream<Edit> candidates =
@@ -88,6 +88,12 @@ final class Blame {
         .findFirst()
         .or(ofSameAlerts::findFirst)
         .orElse(suspects.get(0));
+  }
+
+  private boolean deletesFileOf(Edit edit, Loss loss) {
+    return edit.now().isEmpty()
+        && byPath(loss.earlierLines(), comparison.before().revision())
+            .containsKey(edit.version().path());
   }
 
   private boolean isCuredWithout(Edit edit, Loss loss) {

@@ -45,7 +45,7 @@ record Feed(
     for (PrometheusServer server : answers.wiring().servers()) {
       if (RemoteRuler.of(server).isEmpty()) {
         for (ScrapeConfig job : server.jobs()) {
-          byWorkload(job, workloads, generated.contains(job.part()))
+          byWorkload(server, job, workloads, generated.contains(job.part()))
               .forEach(
                   (workload, targets) -> feeds.add(of(server, job, workload, targets, answers)));
         }
@@ -55,10 +55,10 @@ record Feed(
   }
 
   private static Map<Optional<Workloads.Workload>, List<Target>> byWorkload(
-      ScrapeConfig job, Workloads workloads, boolean isGenerated) {
+      PrometheusServer server, ScrapeConfig job, Workloads workloads, boolean isGenerated) {
     Map<Optional<Workloads.Workload>, List<Target>> groups = new LinkedHashMap<>();
     for (Target target : job.targets()) {
-      List<Workloads.Workload> found = workloads.at(job, target, isGenerated);
+      List<Workloads.Workload> found = workloads.at(server, job, target, isGenerated);
       if (found.isEmpty()) {
         groups.computeIfAbsent(Optional.empty(), key -> new ArrayList<>()).add(target);
       }
@@ -96,16 +96,51 @@ record Feed(
         && targets.stream().allMatch(each -> job.seriesOf(metric, each).droppedAt().isPresent());
   }
 
+  /** Whether a monitor looks for objects that a chart or an operator creates. */
+  boolean isPresumed() {
+    return targets.stream()
+        .anyMatch(
+            each ->
+                !each.presumedNames().isEmpty()
+                    || each.workload().filter(Manifest::isGenerated).isPresent());
+  }
+
+  /** The label values by which a monitor selects objects that the files lack. */
+  List<String> selectedValues() {
+    return job.settings().stream()
+        .filter(any -> targets.stream().anyMatch(each -> !each.presumedNames().isEmpty()))
+        .flatMap(each -> each.items("relabel_configs").stream())
+        .filter(each -> each.text("action").equals("keep"))
+        .map(each -> each.text("regex"))
+        .toList();
+  }
+
+  boolean selectsOwnRelease() {
+    return workload
+        .filter(Workloads.Workload::isInstallation)
+        .filter(
+            release ->
+                selectedValues().stream()
+                    .anyMatch(
+                        value -> List.of(value.split("[^\\w.-]+", -1)).contains(release.name())))
+        .isPresent();
+  }
+
+  /** The ports in the addresses that the job lists. */
+  List<String> ports() {
+    return targets.stream()
+        .filter(each -> each.workload().isEmpty())
+        .flatMap(each -> each.address().stream())
+        .map(Address::port)
+        .filter(port -> !port.isEmpty())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   /** What the job asks for, apart from the host. */
   List<String> endpoint() {
-    return Stream.concat(
-            Stream.of(job.path()),
-            targets.stream()
-                .flatMap(each -> each.address().stream())
-                .map(Address::port)
-                .distinct()
-                .sorted())
-        .toList();
+    return Stream.of(List.of(job.path()), ports(), selectedValues()).flatMap(List::stream).toList();
   }
 
   /** What tells targets outside the files from others. */

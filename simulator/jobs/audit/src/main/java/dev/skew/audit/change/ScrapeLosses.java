@@ -7,7 +7,9 @@ import dev.skew.monitoring.evidence.Part;
 import dev.skew.monitoring.evidence.Spellings;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.repository.FileNames;
+import dev.skew.monitoring.repository.Repository;
 import dev.skew.monitoring.ruler.RemoteRuler;
+import dev.skew.monitoring.scrape.ScrapeConfig;
 import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
@@ -15,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the workloads that stop being scraped, and the alerts that lose one of their jobs. */
@@ -39,6 +42,17 @@ final class ScrapeLosses {
     boolean usesServerOf(Feed feed) {
       PrometheusServer server = passage.before().trace().server();
       return RemoteRuler.of(server).isPresent() || Comparison.isSame(server, feed.server());
+    }
+
+    /** Whether it is like {@code up == 0}, which is written for no particular job. */
+    boolean watchesAnyTarget() {
+      return ExprTrees.walk(passage.earlier().rule().expression(), VectorSelector.class)
+          .allMatch(
+              each ->
+                  ScrapeConfig.isOfScrape(each.metric())
+                      && each.matchers().stream()
+                          .noneMatch(
+                              matcher -> matcher.name().equals("job") && !matcher.isNegated()));
     }
 
     /** A rule that now selects other series may have given up a job on purpose. */
@@ -107,21 +121,82 @@ final class ScrapeLosses {
                     .findFirst());
     Optional<Workloads.Workload> workload =
         feed.workload().flatMap(comparison.workloads()::successorOf);
-    if (workload.isPresent() && !isScrapedOtherwise(feed)) {
-      return Optional.of(unscraped(feed, workload.get(), sameJob));
+    if (successor.isEmpty() && (isReplacedNearby(feed) || hasTwin(feed))) {
+      return Optional.empty();
     }
     List<Reader> deprived = deprivedReaders(feed, reader -> feed.isAmong(reader.before.meant()));
-    boolean isRetired =
-        feed.workload().isPresent() ? workload.isEmpty() : hasEndedWithWorkload(feed);
+    if (workload.isPresent() && !isScrapedOtherwise(feed)) {
+      return Optional.of(unscraped(feed, workload.get(), sameJob, deprived));
+    }
+    if (feed.workload().isEmpty()) {
+      boolean isSettled =
+          successor.isEmpty() && (sameJob.isPresent() || hasEndedWithWorkload(feed));
+      return isSettled ? Optional.empty() : Optional.of(lostOutside(feed, successor, deprived));
+    }
     boolean isLeftBehind =
         sameJob
             .filter(
                 each ->
                     feeds.isAdded(each) && each.workload().isEmpty() && !hasAddressOutside(each))
             .isPresent();
-    return (deprived.isEmpty() || (isRetired && !isLeftBehind))
+    return (deprived.isEmpty() || (workload.isEmpty() && !isLeftBehind))
         ? Optional.empty()
         : Optional.of(lostJob(feed, sameJob, deprived));
+  }
+
+  /** The files of two environments can give one server the same job twice. */
+  private boolean hasTwin(Feed feed) {
+    return onServerOf(feed)
+        .filter(each -> each.job().name().equals(feed.job().name()))
+        .anyMatch(each -> workloadOf(each).equals(workloadOf(feed)) && worksAsWell(each, feed));
+  }
+
+  private boolean isSameMonitor(Feed now, Feed before) {
+    return comparison
+        .now()
+        .revision()
+        .pathOf(now.job().origin())
+        .equals(comparison.before().revision().pathOf(before.job().origin()));
+  }
+
+  /** The monitor of a chart and one written by hand can stand for the same unseen pods. */
+  private boolean isReplacedNearby(Feed feed) {
+    String path = comparison.before().revision().pathOf(feed.job().origin());
+    return feed.isPresumed()
+        && feeds.added().stream()
+            .filter(each -> each.isPresumed() && worksAsWell(each, feed))
+            .filter(
+                each ->
+                    each.workload().isPresent()
+                        || feed.workload().isEmpty()
+                        || !isSameMonitor(each, feed))
+            .anyMatch(
+                each -> areNear(path, comparison.now().revision().pathOf(each.job().origin())));
+  }
+
+  /** Whether two files are in one directory, or in two directories of one application. */
+  private static boolean areNear(String path, String other) {
+    String parent = FileNames.directory(FileNames.directory(path).replaceFirst("/$", ""));
+    return FileNames.directory(path).equals(FileNames.directory(other))
+        || (!parent.isEmpty() && other.startsWith(parent));
+  }
+
+  /** The files cannot show whether a host outside them has been retired together with its job. */
+  private Loss lostOutside(Feed feed, Optional<Feed> successor, List<Reader> deprived) {
+    if (deprived.stream().anyMatch(each -> !each.watchesAnyTarget())) {
+      return lostJob(feed, successor, deprived);
+    }
+    boolean mayBeRetired = successor.isEmpty() && !feed.isPresumed();
+    String effect =
+        mayBeRetired
+            ? "removes the job %s, whose targets may still exist"
+            : "stops the job %s, but removes no workload";
+    return loss(
+        mayBeRetired ? Loss.Kind.UNDECIDED : Loss.Kind.REGRESSION,
+        effect.formatted(feed.job().name()),
+        feed,
+        successor,
+        deprived);
   }
 
   private static boolean worksAsWell(Feed now, Feed before) {
@@ -141,8 +216,8 @@ final class ScrapeLosses {
             .anyMatch(each -> workloadOf(each).equals(workloadOf(feed)) && worksAsWell(each, feed));
   }
 
-  private Loss unscraped(Feed feed, Workloads.Workload workload, Optional<Feed> sameJob) {
-    List<Reader> deprived = deprivedReaders(feed, reader -> feed.isAmong(reader.before.meant()));
+  private Loss unscraped(
+      Feed feed, Workloads.Workload workload, Optional<Feed> sameJob, List<Reader> deprived) {
     if (sameJob.filter(each -> feeds.isAdded(each) && hasAddressOutside(each)).isPresent()) {
       String effect =
           "points the job %s at an address that may not be that of %s"
@@ -186,13 +261,12 @@ final class ScrapeLosses {
 
   /** Whether the change also removes a workload or an alert that an outside job seems to be for. */
   private boolean hasEndedWithWorkload(Feed feed) {
-    String directory =
-        FileNames.directory(comparison.before().revision().pathOf(feed.job().origin()));
+    String path = comparison.before().revision().pathOf(feed.job().origin());
     List<String> words = List.of(feed.job().name().split("/", -1));
     return comparison.workloads().removed().stream()
             .anyMatch(
                 each ->
-                    FileNames.directory(each.path()).equals(directory)
+                    areNear(path, each.path())
                         || words.stream()
                             .anyMatch(
                                 word ->
@@ -237,8 +311,25 @@ final class ScrapeLosses {
         .toList();
   }
 
-  /** The files rarely show at which path and port a program answers. */
+  /** The files rarely show where a program answers, or which labels a chart gives its pods. */
   private Optional<Loss> otherEndpoint(Feed feed, Feed successor) {
+    String job = "the job " + successor.job().name();
+    Optional<Feed> now = Optional.of(successor);
+    Optional<String> port = unmentionedPort(feed, successor);
+    if (port.isPresent()) {
+      String effect =
+          "points %s at the port %s, which no other line names".formatted(job, port.get());
+      return Optional.of(loss(Loss.Kind.REGRESSION, effect, feed, now, List.of()));
+    }
+    if (feed.selectsOwnRelease()
+        && successor.isPresumed()
+        && !successor.selectsOwnRelease()
+        && !successor.selectedValues().isEmpty()) {
+      String effect =
+          "makes %s select another name than that of %s"
+              .formatted(job, successor.workload().orElseThrow());
+      return Optional.of(loss(Loss.Kind.REGRESSION, effect, feed, now, List.of()));
+    }
     boolean isMoved =
         feed.works().answer() == Answer.YES
             && successor.endpoint().size() == feed.endpoint().size()
@@ -247,11 +338,29 @@ final class ScrapeLosses {
         ? Optional.of(
             loss(
                 Loss.Kind.UNDECIDED,
-                "points the job " + successor.job().name() + " at another path or port",
+                "gives " + job + " another path, port or selector",
                 feed,
-                Optional.of(successor),
+                now,
                 List.of()))
         : Optional.empty();
+  }
+
+  /** A port that moves in the job alone has not moved in the workload. */
+  private Optional<String> unmentionedPort(Feed feed, Feed successor) {
+    if (successor.workload().isEmpty() || feed.ports().isEmpty()) {
+      return Optional.empty();
+    }
+    Repository repository = comparison.now().wiring().repository();
+    return successor.ports().stream()
+        .filter(port -> !feed.ports().contains(port))
+        .filter(
+            port ->
+                repository.files().keySet().stream()
+                        .flatMap(name -> repository.linesOf(name).stream())
+                        .filter(Pattern.compile("(?<!\\d)" + port + "(?!\\d)").asPredicate())
+                        .count()
+                    == 1)
+        .findFirst();
   }
 
   private Loss lostJob(Feed feed, Optional<Feed> successor, List<Reader> deprived) {

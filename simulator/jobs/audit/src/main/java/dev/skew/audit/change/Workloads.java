@@ -2,6 +2,8 @@ package dev.skew.audit.change;
 
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Origin;
+import dev.skew.monitoring.evidence.Placeholders;
+import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.FileNames;
@@ -10,11 +12,11 @@ import dev.skew.monitoring.repository.Release;
 import dev.skew.monitoring.scrape.Address;
 import dev.skew.monitoring.scrape.ScrapeConfig;
 import dev.skew.monitoring.scrape.Target;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,9 +31,7 @@ final class Workloads {
   private final Revision revision;
   private final Map<List<String>, Workload> byIdentity = new LinkedHashMap<>();
 
-  /** Releases and custom resources, whose objects the files do not list. */
-  private final List<Workload> installations = new ArrayList<>();
-
+  /** The releases and custom resources, whose objects the files do not list. */
   private final Map<Origin, Workload> installationsByLine = new HashMap<>(); // never iterated
 
   /**
@@ -60,14 +60,21 @@ final class Workloads {
         .filter(each -> !each.isGenerated())
         .forEach(this::register);
     for (Release each : wiring.repository().releases()) {
-      String name = each.name().orElse(FileNames.last(each.chart()));
-      install(register(RELEASE, name, each.origin(), each.chart(), each.layers()), each.origin());
+      install(register(each), each.origin());
     }
     for (Manifest each : wiring.repository().manifests()) {
       if (!each.isGenerated() && CUSTOM_GROUP.matcher(each.file().text("apiVersion")).matches()) {
         install(register(each), each.file().origin());
       }
     }
+  }
+
+  private Workload register(Release release) {
+    return register(RELEASE, nameOf(release), release.origin(), release.chart(), release.layers());
+  }
+
+  private static String nameOf(Release release) {
+    return release.name().orElse(FileNames.last(release.chart()));
   }
 
   private Workload register(Container service) {
@@ -99,7 +106,6 @@ final class Workloads {
   }
 
   private void install(Workload installation, Origin origin) {
-    installations.add(installation);
     Stream.concat(Stream.of(origin), installation.definitions.stream().flatMap(Places::linesOf))
         .forEach(line -> installationsByLine.putIfAbsent(line, installation));
   }
@@ -121,7 +127,7 @@ final class Workloads {
   }
 
   /** The workloads that answer at a target; none if it is outside the files. */
-  List<Workload> at(ScrapeConfig job, Target target, boolean isGenerated) {
+  List<Workload> at(PrometheusServer server, ScrapeConfig job, Target target, boolean isGenerated) {
     if (target.workload().filter(each -> !each.isGenerated()).isPresent()) {
       return behind(target.workload().get());
     }
@@ -135,13 +141,20 @@ final class Workloads {
     if (target.probedUrl().isPresent()) {
       return List.of();
     }
-    return target.address().map(this::at).orElseGet(() -> installedAs(target.presumedNames()));
+    return target
+        .address()
+        .map(address -> at(address, server))
+        .orElseGet(() -> installedAs(job, target));
   }
 
-  private List<Workload> at(Address address) {
+  /** The Compose files of other environments can have a service of the same name. */
+  private List<Workload> at(Address address, PrometheusServer server) {
     List<Container> containers = wiring.hosts().resolve(address.host());
+    String file = server.container().map(Container::origin).orElse(server.origin()).source();
+    List<Container> beside =
+        containers.stream().filter(each -> each.origin().source().equals(file)).toList();
     if (!containers.isEmpty()) {
-      return containers.stream().map(this::register).toList();
+      return (beside.isEmpty() ? containers : beside).stream().map(this::register).toList();
     }
     if (!IN_CLUSTER.matcher(address.host()).matches()) {
       return List.of();
@@ -162,10 +175,29 @@ final class Workloads {
     return pods.isEmpty() ? List.of(register(object)) : pods;
   }
 
-  private List<Workload> installedAs(List<String> names) {
-    return installations.stream()
-        .filter(each -> each.isInstallation() && names.contains(each.name))
+  /**
+   * The nearest release that has a name by which a monitor selects, in the namespace where it
+   * looks.
+   */
+  private List<Workload> installedAs(ScrapeConfig job, Target target) {
+    Optional<String> sought = target.labels().value("namespace");
+    List<Release> releases =
+        wiring.repository().releases().stream()
+            .filter(each -> target.presumedNames().contains(nameOf(each)))
+            .filter(each -> !differ(sought, each.namespace()))
+            .toList();
+    return FileNames.nearest(job.origin().source(), releases, each -> each.origin().source())
+        .stream()
         .limit(1)
+        .map(this::register)
         .toList();
+  }
+
+  private static boolean differ(Optional<String> first, Optional<String> second) {
+    return Stream.concat(first.stream(), second.stream())
+            .filter(each -> !each.isEmpty() && !Placeholders.areIn(each))
+            .distinct()
+            .count()
+        > 1;
   }
 }

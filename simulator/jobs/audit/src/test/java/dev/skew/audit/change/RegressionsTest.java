@@ -115,10 +115,50 @@ class RegressionsTest {
   void aJobOutsideTheFilesCountsIfAnAlertReadsIt() {
     String job =
         "  - { job_name: remote, static_configs: [{ targets: ['a.test:80', 'b.test:80'] }] }\n";
-    Team before = COMPOSE.adding(SETTINGS, job);
+    Team reading = COMPOSE.replacing("expr: up ==", "expr: up{job=~\"remote|machines\"} ==");
+    Team before = reading.adding(SETTINGS, job);
 
-    assertThat(defects(before, COMPOSE)).contains("the job remote");
+    assertThat(reading.since(before).newDefects()).hasSize(1);
+    assertThat(new Outcome(COMPOSE.since(COMPOSE.adding(SETTINGS, job))).findings())
+        .isEqualTo("note not-compared");
     assertThat(defects(before, before.replacing(", 'b.test:80'", ""))).isEmpty();
+  }
+
+  @Test
+  void aPortMustNotMoveInTheJobAlone() {
+    Team before = COMPOSE.replacing(", ports: [\"8081:8080\"]", "");
+    Team moved = before.replacing("web:8080", "web:8090");
+
+    assertThat(defects(before, moved)).contains("the port 8090");
+    assertThat(defects(before, moved.replacing("build: .", "build: ., environment: [PORT=8090]")))
+        .isEmpty();
+  }
+
+  @Test
+  void theMonitorOfAChartMustStayOrBeReplaced() {
+    String release =
+        """
+        apiVersion: helm.toolkit.fluxcd.io/v2
+        kind: HelmRelease
+        metadata: { name: queue, namespace: store }
+        spec:
+          chart: { spec: { chart: queue } }
+          values: { serviceMonitor: { enabled: true } }
+        """;
+    String monitor = CLUSTER.files().get("monitor.yaml").replace("front", "queue");
+    Team ofChart = CLUSTER.adding("queue/release.yaml", release);
+    Team off = ofChart.replacing("enabled: true", "enabled: false");
+    Team byHand = off.adding("queue/monitor.yaml", monitor);
+
+    assertThat(defects(ofChart, off)).startsWith("queue/release.yaml:6: ");
+    assertThat(defects(byHand, byHand.replacing("tier: queue", "tier: jobs")))
+        .contains("another name");
+    assertThat(defects(ANY_TARGET, ANY_TARGET.without("edge.yaml"))).startsWith("edge.yaml:1: ");
+    assertThat(defects(byHand, off.adding("queue/monitor.yaml", monitor.replace("store", "ops"))))
+        .contains("release queue");
+    assertThat(defects(ofChart, byHand)).isEmpty();
+    assertThat(defects(byHand, ofChart)).isEmpty();
+    assertThat(defects(byHand, CLUSTER)).isEmpty();
   }
 
   @Test
