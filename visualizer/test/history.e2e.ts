@@ -49,6 +49,9 @@ test("a threshold is dragged over uploaded history", async ({ open }) => {
   expect(await figures()).toContain("0 of 2");
   expect(await marks(/^Missed/)).toBe(2);
 
+  await page.getByRole("button", { name: "Accept the remaining guesses" }).click();
+  await page.getByRole("button", { name: "Tune again with these answers" }).click();
+  await page.getByText("Question 1 of 1").waitFor();
   await chart.getByRole("button", { name: "Recommended" }).click();
   expect(await figures()).toMatch(/2 of 2.* 1 in all/);
   await chart.getByRole("button", { name: "Current" }).click();

@@ -11,11 +11,13 @@ const ROWS = { high: 12, low: 140, bottom: 148, times: 164, end: 170 };
 const CHARACTER_WIDTH = 7;
 const LABEL_HEIGHT = 14;
 const MIN_FIRING_WIDTH = 3;
+const INCIDENT_HEIGHT = 6;
 
 /** The values around an episode, with the threshold and the time for which the alert fired. */
 export function EpisodePlot({ example }: { example: Example }) {
   const { ref: box, width } = useElementSize<HTMLElement>();
   const { title, series, threshold, fromMillis, firingFromMillis, firingToMillis } = example;
+  const { incidents = [] } = example;
   const { left, right, toMillis, x, y, labeled } = layoutOf(example, width);
   return (
     <figure ref={box} className={styles.plot}>
@@ -26,6 +28,15 @@ export function EpisodePlot({ example }: { example: Example }) {
           width={Math.max(x(firingToMillis) - x(firingFromMillis), MIN_FIRING_WIDTH)}
           height={ROWS.bottom}
         />
+        {incidents.map((incident, i) => (
+          <rect
+            key={i}
+            className={styles.incident}
+            x={x(incident.fromMillis)}
+            width={Math.max(x(incident.toMillis) - x(incident.fromMillis), MIN_FIRING_WIDTH)}
+            height={INCIDENT_HEIGHT}
+          />
+        ))}
         <g className={styles.axes}>
           <path d={`M${left} ${ROWS.bottom}H${right}`} />
           {labeled.map((value) => (
@@ -53,6 +64,12 @@ export function EpisodePlot({ example }: { example: Example }) {
         <span>
           Shaded: firing from {minute(firingFromMillis)} to {minute(firingToMillis)}
         </span>
+        {incidents.map((incident, i) => (
+          <span key={i}>
+            Bar: incident from {minute(incident.fromMillis)} to {minute(incident.toMillis)}
+            {incident.title !== "" && ` (${incident.title})`}
+          </span>
+        ))}
       </figcaption>
     </figure>
   );

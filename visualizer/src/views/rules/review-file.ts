@@ -22,6 +22,11 @@ export function isExtensible(file: string): boolean {
   return !/^(\s|#.*\n)*\[/.test(file.slice(key.index + key[0].length));
 }
 
+/** The marks with Skew's guess for each unanswered question from an index on. */
+export function withGuesses(questions: readonly Question[], marks: Marks, from: number): Marks {
+  return questions.map(({ guess }, i) => marks[i] ?? (i < from ? undefined : (guess ?? undefined)));
+}
+
 /** A file of episodes with the entries of the chosen marks. Its own lines stay. */
 export function withMarks(file: string, questions: readonly Question[], marks: Marks): string {
   const entries = questions.map((question, i) => {

@@ -14,7 +14,7 @@ const REPLIES: readonly { key: string; label: string; title: string; mark?: Mark
     mark: "early-warning",
   },
   { key: "n", label: "Noise", title: "Nobody needed to know", mark: "noise" },
-  { key: "s", label: "Skip", title: "Leave these episodes undecided" },
+  { key: "s", label: "Skip", title: "Leave these episodes unanswered" },
 ];
 
 /** A group of episodes, which takes one key. */
@@ -24,13 +24,14 @@ export function ReviewQuestion(props: {
   chosen: Mark | undefined;
   onReply: (mark: Mark | undefined) => void;
 }) {
-  const { alert, pages, description, pagerTitles, example } = props.question;
+  const { alert, pages, description, guess, pagerTitles, example } = props.question;
   const replies = REPLIES.map((reply) => ({
     ...reply,
     run: () => {
       props.onReply(reply.mark);
     },
   }));
+  const guessed = replies.find(({ mark }) => mark !== undefined && mark === guess);
   useKeys("Review", replies);
   return (
     <>
@@ -39,6 +40,11 @@ export function ReviewQuestion(props: {
       </p>
       {pagerTitles.length > 0 && <p className="dim">In the pager: {pagerTitles.join("; ")}</p>}
       <EpisodePlot example={example} />
+      {guessed && (
+        <p className="dim">
+          Skew's guess: <b>{guessed.label}</b>. No edit removes these episodes until you answer.
+        </p>
+      )}
       <div className={styles.row}>
         {replies.map(({ key, label, title, mark, run }) => {
           const isChosen = mark !== undefined && mark === props.chosen;
@@ -46,7 +52,7 @@ export function ReviewQuestion(props: {
             <Button
               key={key}
               size="xs"
-              variant={isChosen ? "filled" : "default"}
+              variant={isChosen ? "filled" : key === guessed?.key ? "light" : "default"}
               title={title}
               aria-current={isChosen}
               aria-keyshortcuts={key}

@@ -8,6 +8,7 @@ import { EpisodePlot } from "./episode-plot";
 import { HistoryIncidents } from "./history-incidents";
 import { HistoryRules } from "./history-rules";
 import { Review } from "./review";
+import { withGuesses } from "./review-file";
 import type { Question } from "./review-file";
 
 const TIME = "2024-06-03T00:00:00Z";
@@ -62,6 +63,28 @@ test("the review starts with one question, its chart and its keys", () => {
   expect(html).toContain("An episode of mirror_delay_seconds");
   expect(html.match(/(?<=aria-keyshortcuts=")./g)?.join("")).toBe("brens");
   expect(html).not.toMatch(/Second|Download/);
+});
+
+test("a question shows its guess, and its chart marks the incidents", () => {
+  const incidents = [{ fromMillis: 60_000, toMillis: 120_000, title: "mirror lost" }];
+  const example = { ...QUESTION.example, incidents };
+  const html = review({ questions: [{ ...QUESTION, guess: "real", example }] });
+
+  expect(html).toMatch(/guess: <b>Real<\/b>.*Accept the remaining guesses/);
+  expect(html).toContain("(mirror lost)");
+  expect(review({ questions: [{ ...QUESTION, guess: null }] })).not.toContain("guess");
+});
+
+test("accepting the guesses keeps answers, skips and questions without a guess", () => {
+  const guessed = { ...QUESTION, guess: "noise" } as const;
+  const marks = [undefined, undefined, "real", undefined] as const;
+
+  expect(withGuesses([guessed, guessed, guessed, QUESTION], marks, 1)).toEqual([
+    undefined,
+    "noise",
+    "real",
+    undefined,
+  ]);
 });
 
 test("the file can be downloaded after its last question is answered", () => {

@@ -11,7 +11,14 @@ import { Panel } from "../../widgets/panel";
 import type { Draft } from "./draft";
 import { hasHistory, lacksUpload } from "./history-draft";
 import styles from "./history.module.css";
-import { EPISODES_FILE, isExtensible, type Mark, type Marks, withMarks } from "./review-file";
+import {
+  EPISODES_FILE,
+  isExtensible,
+  type Mark,
+  type Marks,
+  withGuesses,
+  withMarks,
+} from "./review-file";
 import { ReviewQuestion } from "./review-question";
 import { startTuning } from "./tuning-request";
 
@@ -21,7 +28,7 @@ interface Form {
   onStarted: (id: string) => void;
 }
 
-/** The review of a result's undecided episodes. Results of 1.1.0 have no questions. */
+/** The review of a result's episodes. Results of 1.1.0 have no questions. */
 export function Review(
   props: Form & {
     history: Pick<Schema<"TuningHistory">, "questions" | "episodesFileStart">;
@@ -65,15 +72,22 @@ function Questions(
   const question = questions[index];
   const answered = marks.filter((mark) => mark !== undefined).length;
   const file = withMarks(start, questions, marks);
-  const reply = (mark: Mark | undefined) => {
-    const next = marks.with(index, mark);
+  const answer = (next: Marks, nextIndex: number) => {
     setMarks(next);
-    setIndex(index + 1);
+    setIndex(nextIndex);
     // Evaluating from the form must not drop the answers.
     const episodes = withMarks(start, questions, next);
     if (episodes !== file) {
       props.change({ history: { ...draft.history, episodes } });
     }
+  };
+  const reply = (mark: Mark | undefined) => {
+    answer(marks.with(index, mark), index + 1);
+  };
+  const guessed = withGuesses(questions, marks, index);
+  const acceptGuesses = () => {
+    const open = guessed.indexOf(undefined, index);
+    answer(guessed, open === -1 ? questions.length : open);
   };
   const back = () => {
     setIndex(Math.max(index - 1, 0));
@@ -102,6 +116,13 @@ function Questions(
             : `You answered ${answered} of ${plural(questions.length, "question")}.`}
         </p>
         {question && <ReviewQuestion question={question} chosen={marks[index]} onReply={reply} />}
+        {guessed.some((mark, i) => mark !== marks[i]) && (
+          <div className={styles.row}>
+            <Button size="xs" variant="default" onClick={acceptGuesses}>
+              Accept the remaining guesses
+            </Button>
+          </div>
+        )}
         {(answered > 0 || props.hasEarlier) && (
           <div className={styles.row}>
             <Download file={file} />
