@@ -86,11 +86,59 @@ class WrittenRulePropertiesIT extends SeededProperties {
     assert(changed > 0, "no case had a rule to change")
   }
 
+  /** One rise in every eight hours. Most are alike, and so may be those in the two listed incidents. */
+  private val scattered = for {
+    rises <- Gen.sequence[List[Rise], Rise](List.tabulate(18)(riseIn))
+    listed <- Gen.pick(2, rises)
+    pending <- Gen.oneOf(0, 2)
+    isUpper <- Gen.prob(0.7)
+  } yield Inputs(rises.filterNot(listed.contains), listed.toList, pending, isUpper, " --page-budget 2/week")
+
+  private def riseIn(slot: Int) = for {
+    host <- hosts
+    offset <- Gen.choose(30, 300)
+    minutes <- Gen.frequency(5 -> Gen.choose(5, 9), 1 -> Gen.choose(30, 90))
+    height <- Gen.frequency(5 -> Gen.choose(110.0, 140.0), 1 -> Gen.choose(300.0, 900.0))
+  } yield Rise(host, slot * 480 + offset, 0, minutes, height, 0)
+
+  /** For each question a mark, or none to skip it. */
+  private val replies = Gen.listOfN(8, Gen.frequency(6 -> Some("noise"), 1 -> Some("real"), 1 -> None))
+
+  property("a written rule keeps every episode that was not answered as noise") {
+    var removed = 0
+    forAll(scattered, replies, Gen.prob(0.3)) { (files, marks, acceptsGuesses) =>
+      inDirectoryWith(files) { directory =>
+        val asked = skew(directory, "tune @rules.yml --write @written.yml" + files.budget)
+        assert(Files.readString(directory.resolve("written.yml")) == Files.readString(directory.resolve("rules.yml")))
+
+        val questions = asked.at("/history/questions").asScala.toList
+        val answered = if (acceptsGuesses) Nil else questions.zip(marks).collect { case (each, Some(mark)) => each -> mark }
+        val entries = answered.map { case (question, mark) => question.at(s"/entries/$mark").asText }
+        Files.writeString(directory.resolve("answers.yaml"), asked.at("/history/episodesFileStart").asText + entries.mkString)
+        val flag = if (acceptsGuesses) " --accept-guesses" else ""
+        skew(directory, "tune @rules.yml --episodes @answers.yaml --write @written.yml" + flag + files.budget)
+
+        val noise =
+          if (acceptsGuesses) questions.filter(_.get("guess").asText == "noise")
+          else answered.collect { case (question, "noise") => question }
+        val noiseStarts = noise.flatMap(_.get("episodes").asScala).map(minuteOf(_, "from"))
+        val after = firingMinutes(directory, "written.yml")
+        val lost = (files.noise ++ files.outages).filterNot(each => (each.start until each.until).exists(minute => after(each.host -> minute)))
+        lost.foreach(each => assert(noiseStarts.exists(minute => minute >= each.start && minute < each.until), each))
+        assert(!acceptsGuesses || !lost.exists(files.outages.contains))
+        removed += lost.size
+      }
+    }
+    assert(removed > 0, "no edit removed an episode")
+  }
+
+  private def minuteOf(range: JsonNode, field: String) =
+    Duration.between(Start, Instant.parse(range.get(field).asText)).toMinutes.toInt
+
   /** The hosts and minutes at which the rule of a file fires. */
   private def firingMinutes(directory: Path, file: String) =
     skew(directory, s"backtest @$file").at("/rules/0/firings").asScala.toSet.flatMap { (firing: JsonNode) =>
-      def minuteOf(field: String) = Duration.between(Start, Instant.parse(firing.get(field).asText)).toMinutes.toInt
-      (minuteOf("from") until minuteOf("to")).map(firing.at("/labels/host").asText -> _)
+      (minuteOf(firing, "from") until minuteOf(firing, "to")).map(firing.at("/labels/host").asText -> _)
     }
 
   /** `@` stands for the directory. */
