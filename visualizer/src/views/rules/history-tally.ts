@@ -6,21 +6,29 @@ import { detectionText } from "./threshold-setting";
 
 type Tally = Schema<"HistoryTally">;
 
-/** For example, `1 of 1 incident, 4h ahead, 2 false pages per week, 3 undecided pages`. */
+/** For example, `1 of 1 incident, 4h ahead, 2 false pages per week, 3 undecided notifications`. */
 export function tallyText(tally: Tally): string {
   const { incidents, caught, falsePages, falsePagesPerWeek } = tally;
-  const { medianLeadSeconds = 0, undecidedPages = 0 } = tally;
+  const { medianLeadSeconds = 0, undecidedPages = 0, noiseWarnings = 0 } = tally;
   const noisePerWeek =
     falsePagesPerWeek === null || undecidedPages === 0
       ? falsePagesPerWeek
       : (falsePagesPerWeek * (falsePages - undecidedPages)) / falsePages;
-  const noise = `${count(noisePerWeek)} false ${noisePerWeek === 1 ? "page" : "pages"} per week`;
+  const kind = noiseKind(falsePages - undecidedPages, noiseWarnings);
+  const noise = `${count(noisePerWeek)} false ${kind}${noisePerWeek === 1 ? "" : "s"} per week`;
   return [
     ...(incidents > 0 ? [`${caught} of ${plural(incidents, "incident")}`] : []),
     ...(medianLeadSeconds > 0 ? [timingText(tally)] : []),
     ...(undecidedPages === 0 || falsePages > undecidedPages ? [noise] : []),
-    ...(undecidedPages > 0 ? [plural(undecidedPages, "undecided page")] : []),
+    ...(undecidedPages > 0 ? [plural(undecidedPages, "undecided notification")] : []),
   ].join(", ");
+}
+
+function noiseKind(notifications: number, warnings: number): string {
+  if (warnings === 0) {
+    return "page";
+  }
+  return warnings === notifications ? "warning" : "notification";
 }
 
 /** The lead time, or else the time to detect. */

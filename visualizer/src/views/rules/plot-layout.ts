@@ -34,8 +34,8 @@ export interface PlotLayout {
 
 export function plotLayout(chart: Chart, width: number): PlotLayout {
   const axis = valueAxis(chart);
-  const left = labelWidth(axis.ticks) + 8;
-  const handleWidth = hasThreshold(chart) ? labelWidth(chart.thresholds) + 24 : 20;
+  const left = labelWidth(chart, axis.ticks) + 8;
+  const handleWidth = hasThreshold(chart) ? labelWidth(chart, chart.thresholds) + 24 : 20;
   const right = Math.max(width - handleWidth, left + 1);
   const spanMillis = Math.max(chart.high.length * chart.bucketMillis, 1);
   const x = (millis: number) => {
@@ -62,8 +62,8 @@ function withinAxis(fraction: number): number {
   return Math.min(Math.max(fraction, 0), 1);
 }
 
-function labelWidth(values: readonly number[]): number {
-  return CHARACTER_WIDTH * Math.max(2, ...values.map((value) => valueLabel(value).length));
+function labelWidth({ unit }: Chart, values: readonly number[]): number {
+  return CHARACTER_WIDTH * Math.max(2, ...values.map((value) => valueLabel(value, unit).length));
 }
 
 function timeLabel(seconds: number): string {

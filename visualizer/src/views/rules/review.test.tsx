@@ -113,7 +113,7 @@ test("a rule shows its lead time, undecided pages, losses and additional rule", 
   });
 
   expect(html).toContain(">undecided<");
-  expect(html).toContain("1 of 1 incident, 4h ahead, 4 undecided pages<");
+  expect(html).toContain("1 of 1 incident, 4h ahead, 4 undecided notifications<");
   expect(html).toContain("<td>4h ahead</td>");
   expect(html).toContain("Episodes: 1 early warning, 4 undecided");
   expect(html).toContain("gives up 1 early warning");

@@ -22,7 +22,15 @@ test.each([
   const axis = valueAxis(chartOf([usual, usual, usual, usual, spike], [threshold, spike]));
 
   expect(Math.abs(axis.fraction(threshold) - axis.fraction(usual))).toBeGreaterThan(0.08);
-  expect(new Set(axis.ticks.map(valueLabel)).size).toBe(5);
+  expect(new Set(axis.ticks.map((each) => valueLabel(each))).size).toBe(5);
+});
+
+test.each([
+  { value: 97_200, unit: "seconds", label: "1d 3h" },
+  { value: 1.5 * 2 ** 30, unit: "bytes", label: "1.5 GiB" },
+  { value: 0.9995, unit: "ratio", label: "99.95%" },
+] as const)("a value in $unit reads as $label", ({ value, unit, label }) => {
+  expect(valueLabel(value, unit)).toBe(label);
 });
 
 test("a drag snaps to the threshold that is nearest on the screen", () => {

@@ -143,7 +143,7 @@ function Sliders({ chart, position, onMove }: Control) {
       {hasThreshold(chart) && (
         <Slider
           label="Threshold"
-          text={valueLabel(setting.threshold)}
+          text={valueLabel(setting.threshold, chart.unit)}
           last={last}
           index={ascending(position.threshold)}
           onChange={(index) => {

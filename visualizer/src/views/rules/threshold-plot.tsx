@@ -57,7 +57,7 @@ export function ThresholdPlot(props: {
         })}
       >
         <LaterPeriod chart={chart} layout={layout} />
-        <Axes layout={layout} />
+        <Axes chart={chart} layout={layout} />
         <Incidents chart={chart} layout={layout} outcome={setting.outcome} />
         <path className={styles.band} d={paths.band} />
         <path className={styles.line} d={paths.line} />
@@ -87,7 +87,7 @@ function LaterPeriod({ chart, layout }: Layer) {
   );
 }
 
-function Axes({ layout }: { layout: PlotLayout }) {
+function Axes({ chart, layout }: Layer) {
   const { left, right } = layout;
   return (
     <g className={styles.axes}>
@@ -96,7 +96,7 @@ function Axes({ layout }: { layout: PlotLayout }) {
         <g key={i}>
           <path d={`M${left} ${layout.y(value)}H${right}`} />
           <text x={left - 6} y={layout.y(value) + 4} textAnchor="end">
-            {valueLabel(value)}
+            {valueLabel(value, chart.unit)}
           </text>
         </g>
       ))}
@@ -153,7 +153,7 @@ function Threshold({ chart, layout, value }: Layer & { value: number }) {
         <path d={across(value)} />
         <rect x={right} y={y(value) - 10} width={Math.max(width - right, 0)} height={20} rx={4} />
         <text x={(right + width) / 2} y={y(value) + 4} textAnchor="middle">
-          ↕ {valueLabel(value)}
+          ↕ {valueLabel(value, chart.unit)}
         </text>
       </g>
     </>

@@ -1,4 +1,6 @@
 // ValueAxis.java has the same scale for the HTML report.
+import type { Schema } from "../../api/client";
+import { quantity } from "../../base/quantity";
 import { roundStep } from "../../widgets/chart-scale";
 import { type Chart, hasThreshold, settingAt } from "./threshold-setting";
 
@@ -39,8 +41,36 @@ export function nearestThreshold(chart: Chart, axis: ValueAxis, fraction: number
   return distances.indexOf(Math.min(...distances));
 }
 
-/** Formats a value: `0.9995`, `1,200`, `2.5M`. */
-export function valueLabel(value: number): string {
+const SIZES = ["B", "KiB", "MiB", "GiB", "TiB", "PiB"];
+
+/** Formats a value in its unit, as ValueUnit.java does: `1d 3h`, `1.5 GiB`, `99.95%`. */
+export function valueLabel(value: number, unit: Schema<"ValueUnit"> = "none"): string {
+  switch (unit) {
+    case "none":
+      return numberLabel(value);
+    case "seconds":
+      return `${value < 0 ? "-" : ""}${quantity(Math.abs(value), "seconds")}`;
+    case "bytes":
+      return sizeLabel(value);
+    case "ratio":
+      return `${numberLabel(100 * value)}%`;
+    case "percent":
+      return `${numberLabel(value)}%`;
+    case "per-second":
+      return `${numberLabel(value)}/s`;
+    case "bytes-per-second":
+      return `${sizeLabel(value)}/s`;
+  }
+}
+
+function sizeLabel(bytes: number): string {
+  const power = Math.floor(Math.log2(Math.max(Math.abs(bytes), 1)) / 10);
+  const index = Math.min(power, SIZES.length - 1);
+  return `${Number((bytes / 1024 ** index).toPrecision(4))} ${SIZES[index] ?? ""}`;
+}
+
+/** Formats a number: `0.9995`, `1,200`, `2.5M`. */
+function numberLabel(value: number): string {
   const size = Math.abs(value);
   if (size !== 0 && (size < 1e-4 || size >= 1e15)) {
     return Number(value.toPrecision(7)).toExponential();

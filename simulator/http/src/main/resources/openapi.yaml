@@ -6432,9 +6432,15 @@ components:
         caught: { type: integer }
         medianSeconds: { type: [number, "null"], description: The time to detect the incidents that were caught. }
         medianLeadSeconds: { type: number, description: How long before its incident an alert came; 0 unless most of them came early. }
-        falsePages: { type: integer }
+        falsePages: { type: integer, description: "The notifications that no real episode justifies, whether they are pages or warnings." }
         undecidedPages: { type: integer, description: "The part of `falsePages` that is not known to be noise." }
+        noiseWarnings: { type: integer, description: "The part of `falsePages` that is noise, and only warned." }
         falsePagesPerWeek: { type: [number, "null"] }
+
+    ValueUnit:
+      type: string
+      description: What a rule's values measure, if its expression shows that. A `ratio` of 1 is 100%.
+      enum: [none, seconds, bytes, ratio, percent, per-second, bytes-per-second]
 
     ThresholdChart:
       type: object
@@ -6443,6 +6449,7 @@ components:
         [title, upper, fromMillis, bucketMillis, laterFromMillis, series, low, high, incidents, thresholds, expressions, forSeconds, current, recommended, outcomes, outcomeOf]
       properties:
         title: { type: string }
+        unit: { $ref: "#/components/schemas/ValueUnit" }
         upper: { type: boolean, description: Whether the rule fires above its threshold. }
         fromMillis: { type: integer }
         bucketMillis: { type: integer }

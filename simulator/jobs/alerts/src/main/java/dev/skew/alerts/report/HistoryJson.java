@@ -138,6 +138,7 @@ final class HistoryJson {
         .putRounded("medianLeadSeconds", (double) tally.medianLeadMillis() / 1000)
         .put("falsePages", tally.falsePages())
         .put("undecidedPages", tally.undecidedPages())
+        .put("noiseWarnings", tally.noiseWarnings())
         .putRounded(
             "falsePagesPerWeek", tally.weeks() == 0 ? Double.NaN : tally.falsePagesPerWeek());
   }

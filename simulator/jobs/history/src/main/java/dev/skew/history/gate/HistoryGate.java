@@ -119,7 +119,7 @@ public record HistoryGate(HistoryStudy study, Gate gate) {
         "%s with %s"
             .formatted(
                 Sentences.count(study.undecidedEpisodes(), "undecided episode"),
-                Sentences.count(tally.undecidedPages(), "page"));
+                Sentences.count(tally.undecidedPages(), "notification"));
     RequirementResult worst = withFalsePages.apply(tally.falsePages());
     if (worst.isMet() || known.status() == Requirement.Status.NOT_MET) {
       return new RequirementResult(

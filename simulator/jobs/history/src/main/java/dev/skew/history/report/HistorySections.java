@@ -176,7 +176,7 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
 
   private List<Paragraph> settingsLegend() {
     String budget =
-        "Each result is the rule's incidents that are caught, and its other pages a week, which are noise or undecided. The budget is %s a week for each rule."
+        "Each result is the rule's incidents that are caught, and its other notifications a week, which are noise or undecided. The budget is %s a week for each rule."
             .formatted(Quantities.number(study.policy().pagesPerWeek()));
     Stream<String> later =
         study.periods().later().stream()

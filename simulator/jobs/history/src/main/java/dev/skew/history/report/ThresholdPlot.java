@@ -37,7 +37,7 @@ final class ThresholdPlot {
               .then(Text.of(Tone.BAD, "✕ missed"))
               .then(". ")
               .then(Text.of(Tone.WARNING, "▲"))
-              .then(" marks false pages, or a sample if they are many.")
+              .then(" marks other notifications, or a sample if they are many.")
               .then(" The current threshold is dashed, and the recommended one is solid.")
               .then(" Figures cover the whole history, and times are in UTC."));
 
@@ -105,7 +105,12 @@ final class ThresholdPlot {
     ThresholdPlot plot = new ThresholdPlot(chart);
     List<String> columns =
         List.of(
-            "Setting", "expr", "for", "Incidents caught", "Time to detect", "False pages per week");
+            "Setting",
+            "expr",
+            "for",
+            "Incidents caught",
+            "Time to detect",
+            "Other notifications per week");
     return List.of(
         Figure.graphic(ThresholdPlot.class, "threshold.mustache", "threshold.css", plot.draw()),
         Table.of(columns, plot.settings, plot::row));
@@ -237,7 +242,7 @@ final class ThresholdPlot {
   }
 
   private Label level(double value) {
-    return new Label(y(value), ValueAxis.label(value));
+    return new Label(y(value), ValueAxis.label(value, chart.unit()));
   }
 
   private long startMillis(int bucket) {

@@ -1,6 +1,7 @@
 package dev.skew.history.report;
 
 import dev.skew.history.threshold.ThresholdChart;
+import dev.skew.judge.rule.ValueUnit;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.text.NumberFormat;
@@ -28,6 +29,7 @@ record ValueAxis(double low, double high, double usual, double detail) {
   /** How far a tick may move to reach a round value, as a fraction of the axis. */
   private static final double TICK_TOLERANCE = 0.08;
 
+  private static final int UNIT_DIGITS = 4;
   private static final MathContext LABEL_DIGITS = new MathContext(7);
 
   /** An axis for the chart's values and the thresholds that are drawn over them. */
@@ -43,6 +45,10 @@ record ValueAxis(double low, double high, double usual, double detail) {
     double margin = Math.min(quantile(margins, 0), quantile(deviations, 1));
     return new ValueAxis(
         quantile(all, 0), quantile(all, 1), usual, Math.max(margin, quantile(deviations, 0.75)));
+  }
+
+  static String label(double value, ValueUnit unit) {
+    return unit == ValueUnit.NONE ? label(value) : unit.text(value, UNIT_DIGITS);
   }
 
   /** Formats a value as {@code 0.9995}, {@code 1200} or {@code 2.5M}. */

@@ -7,6 +7,7 @@ import dev.skew.history.episode.MarkedEpisode;
 import dev.skew.history.episode.RuleEpisode;
 import dev.skew.judge.evidence.Episode;
 import dev.skew.judge.rule.RuleLimit;
+import dev.skew.judge.rule.ValueUnit;
 import dev.skew.kernel.text.Listing;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.telemetry.LabelMatcher;
@@ -122,11 +123,12 @@ record Caveats(RuleContext context, NoiseEdits edits) {
   private String withoutRealEpisode(Edit edit) {
     List<String> unseen = new ArrayList<>();
     if (edit.limit().isPresent()) {
+      double moved = edit.limit().getAsDouble();
       unseen.add(
           "does not reach "
-              + RuleLimit.in(context.rule().expression())
-                  .orElseThrow()
-                  .textOf(edit.limit().getAsDouble()));
+              + (context.backtest().unitOf(context.rule()) == ValueUnit.NONE
+                  ? RuleLimit.in(context.rule().expression()).orElseThrow().textOf(moved)
+                  : context.valueText(moved)));
     }
     if (edit.forMillis() > context.rule().forMillis()) {
       unseen.add("is over within " + Durations.format(edit.forMillis()));

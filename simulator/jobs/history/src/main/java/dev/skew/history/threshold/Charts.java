@@ -89,6 +89,7 @@ final class Charts {
     }
     return new ThresholdChart(
         title(sweep.ladder().exclusion()),
+        context.backtest().unitOf(context.rule()),
         values.sign() > 0,
         context.periods().whole().fromMillis(),
         profile.bucketMillis(),

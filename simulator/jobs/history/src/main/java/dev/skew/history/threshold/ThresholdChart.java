@@ -1,5 +1,6 @@
 package dev.skew.history.threshold;
 
+import dev.skew.judge.rule.ValueUnit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ThresholdChart(
     String title,
+    ValueUnit unit,
     boolean upper,
     long fromMillis,
     long bucketMillis,

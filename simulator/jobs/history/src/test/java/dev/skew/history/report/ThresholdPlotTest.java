@@ -6,6 +6,7 @@ import dev.skew.history.threshold.ThresholdChart;
 import dev.skew.history.threshold.ThresholdChart.Outcome;
 import dev.skew.history.threshold.ThresholdChart.Position;
 import dev.skew.history.threshold.ThresholdChart.Shade;
+import dev.skew.judge.rule.ValueUnit;
 import dev.skew.kernel.text.Opening;
 import dev.skew.runs.document.Document;
 import dev.skew.runs.document.HtmlWriter;
@@ -70,6 +71,7 @@ class ThresholdPlotTest {
     List<@Nullable Float> buckets = Arrays.<@Nullable Float>asList(values);
     return new ThresholdChart(
         title,
+        ValueUnit.NONE,
         true,
         0,
         60_000,

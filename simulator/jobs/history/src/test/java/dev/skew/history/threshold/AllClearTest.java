@@ -265,6 +265,18 @@ class AllClearTest {
             "DID_NOT_FIRE 0 []");
   }
 
+  @ParameterizedTest
+  @CsvSource({"critical, 14 false pages (7 a week)", "warning, 14 false warnings (7 a week)"})
+  void noiseIsCalledAPageOnlyIfItReachesAPager(String severity, String text)
+      throws BadFileException {
+    HistoryStudy study =
+        new ShopCase()
+            .with(m -> isIn(m % DAY, 120, 150) ? 9 : 1)
+            .study(Studies.rules("alert: A, expr: x > 5, labels: {severity: " + severity + "}"));
+
+    assertThat(study.fired().text()).isEqualTo(text);
+  }
+
   @Test
   void anAlertOnAnotherJobDoesNotHideAMiss() throws BadFileException {
     RuleHistory rule =

@@ -85,7 +85,7 @@ class HistoryStudyTest {
 
     RuleHistory rule = study("sum(x{team=\"a\"}) > 100", m -> isIncident(m) ? 900 : 20);
 
-    assertThat(rule.whole().text()).isEqualTo("1 of 1 incident after 1m, 1 undecided page");
+    assertThat(rule.whole().text()).isEqualTo("1 of 1 incident after 1m, 1 undecided notification");
   }
 
   @Test

@@ -13,8 +13,10 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -118,7 +120,23 @@ public final class Scorecard {
                 pages.stream().mapToLong(each -> exposures[each.rules().get(0)]))
             .orElse(LongStream.of(exposures).max().orElse(0));
     int undecided = (int) pages.stream().filter(FalsePage::isUndecided).count();
-    return catches.tally(period, pages.size(), undecided, exposure);
+    return catches
+        .tally(period, pages.size(), undecided, exposure)
+        .withNoiseWarnings(noiseWarningsAmong(pages));
+  }
+
+  /** A notification is a page if any of its copies is. */
+  private int noiseWarningsAmong(List<FalsePage> notifications) {
+    Set<Integer> paging =
+        falsePages.stream()
+            .map(FalsePage::notification)
+            .filter(Notification::isPage)
+            .map(Notification::serial)
+            .collect(Collectors.toSet());
+    return (int)
+        notifications.stream()
+            .filter(each -> !each.isUndecided() && !paging.contains(each.notification().serial()))
+            .count();
   }
 
   public LongStream falsePageTimes() {

@@ -14,12 +14,19 @@ import java.util.OptionalLong;
  *
  * @param incidents the number of incidents that began in it, and that the alerts could have caught
  * @param catches the catches, in the order of the incidents
- * @param falsePages the number of pages that no real episode justifies
+ * @param falsePages the number of notifications that no real episode justifies, whether they are
+ *     pages or warnings
  * @param undecidedPages the part of these of which nobody has said that it is noise
+ * @param noiseWarnings the part of the others that are no pages
  * @param weeks the time for which there was data
  */
 public record Tally(
-    int incidents, List<Catch> catches, int falsePages, int undecidedPages, double weeks) {
+    int incidents,
+    List<Catch> catches,
+    int falsePages,
+    int undecidedPages,
+    int noiseWarnings,
+    double weeks) {
 
   public static final double WEEK_MILLIS = 7 * 86_400_000.0;
 
@@ -35,6 +42,16 @@ public record Tally(
     public long leadMillis() {
       return Math.max(0, incident.range().fromMillis() - atMillis);
     }
+  }
+
+  /** A tally that does not tell warnings from pages. */
+  public Tally(
+      int incidents, List<Catch> catches, int falsePages, int undecidedPages, double weeks) {
+    this(incidents, catches, falsePages, undecidedPages, 0, weeks);
+  }
+
+  Tally withNoiseWarnings(int count) {
+    return new Tally(incidents, catches, falsePages, undecidedPages, count, weeks);
   }
 
   public int caught() {
@@ -89,7 +106,8 @@ public record Tally(
 
   /** For example, {@code 2 of 2 incidents after 2m, 3 false pages (3.5 a week)}. */
   public String text() {
-    return text(undecidedPages == 0 ? "" : Sentences.count(undecidedPages, "undecided page"));
+    return text(
+        undecidedPages == 0 ? "" : Sentences.count(undecidedPages, "undecided notification"));
   }
 
   /** The tally in words, with the given phrase for what is undecided, which may be empty. */
@@ -99,9 +117,7 @@ public record Tally(
       parts.add("%d of %s%s".formatted(caught(), Sentences.count(incidents, "incident"), timing()));
     }
     if (noisePages() > 0) {
-      parts.add(
-          "%s (%s a week)"
-              .formatted(Sentences.count(noisePages(), "false page"), rateText(noisePages())));
+      parts.add("%s (%s a week)".formatted(noiseText(), rateText(noisePages())));
     } else if (undecided.isEmpty()) {
       parts.add("no false page");
     }
@@ -109,6 +125,18 @@ public record Tally(
       parts.add(undecided);
     }
     return String.join(", ", parts);
+  }
+
+  private String noiseText() {
+    int pages = noisePages() - noiseWarnings;
+    List<String> kinds = new ArrayList<>();
+    if (pages > 0) {
+      kinds.add(Sentences.count(pages, "false page"));
+    }
+    if (noiseWarnings > 0) {
+      kinds.add(Sentences.count(noiseWarnings, "false warning"));
+    }
+    return String.join(" and ", kinds);
   }
 
   private String timing() {

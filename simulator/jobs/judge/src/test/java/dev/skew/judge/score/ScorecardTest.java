@@ -244,7 +244,8 @@ class ScorecardTest {
     Tally tally = score("receiver: pager", Reach.FIRED, rule).whole();
 
     assertThat(tally.text())
-        .isEqualTo("1 of 1 incident, 10h ahead, 1 false page (1 a week), 3 undecided pages");
+        .isEqualTo(
+            "1 of 1 incident, 10h ahead, 1 false page (1 a week), 3 undecided notifications");
     assertThat(tally.falsePages()).isEqualTo(4);
     assertThat(tally.isWithin(1)).isTrue();
   }
