@@ -115,7 +115,7 @@ function Figures(props: {
         {props.outcome.estimated === true && "all figures are estimates"}
       </Figure>
       <Figure
-        label={props.hasUndecided ? "False or undecided per week" : "False pages per week"}
+        label={props.hasUndecided ? "False or undecided per week" : "False notifications per week"}
         value={count(falsePagesPerWeek)}
       >
         {falsePages.toLocaleString("en")} in all{" "}

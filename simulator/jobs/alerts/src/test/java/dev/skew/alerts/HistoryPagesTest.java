@@ -95,7 +95,7 @@ class HistoryPagesTest {
     assertThat(tuning.json().findValues("whole").get(0).get("falsePages").asInt()).isEqualTo(18);
     assertThat(results(tuning))
         .containsExactly(
-            "false-pages<=30/week on the history: not tested, 126 per week, counting 1 undecided episode with 18 pages; review the episodes to decide");
+            "false-pages<=30/week on the history: not tested, 126 per week, counting 1 undecided episode with 18 notifications; review the episodes to decide");
   }
 
   @Test
@@ -107,7 +107,7 @@ class HistoryPagesTest {
 
     assertThat(results(tuning.history(nineHours(), List.of()).require("false-pages<=200/week")))
         .containsExactly(
-            "false-pages<=200/week on the history: met, measured 0 per week, besides 1 undecided episode with 18 pages");
+            "false-pages<=200/week on the history: met, measured 0 per week, besides 1 undecided episode with 18 notifications");
     assertThat(
             results(
                 tuning
