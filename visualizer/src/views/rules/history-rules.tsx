@@ -178,7 +178,7 @@ function TallyHeads({ hasUndecided }: { hasUndecided: boolean }) {
     <>
       <th scope="col">caught</th>
       <th scope="col">time to detect</th>
-      <th scope="col">{hasUndecided ? "false or undecided" : "false"} pages per week</th>
+      <th scope="col">{hasUndecided ? "false or undecided" : "false"} notifications per week</th>
     </>
   );
 }

@@ -1,5 +1,6 @@
 package dev.skew.history.backtest;
 
+import dev.skew.judge.evidence.ScopeLabels;
 import dev.skew.judge.rule.RuleLimit;
 import dev.skew.judge.rule.StepwiseQuery;
 import dev.skew.judge.rule.ValueUnit;
@@ -29,6 +30,7 @@ public final class Backtest {
   private final HistoryReplay replay;
   private final List<String> storedRecordings;
   private final RecordingRules recordings;
+  private final RuleScopes scopes;
   private final List<RuleResult> results = new ArrayList<>();
   private final IdentityHashMap<Rule.Alerting, RuleResult> byRule = new IdentityHashMap<>();
 
@@ -38,6 +40,7 @@ public final class Backtest {
       List<String> storedRecordings,
       RecordingRules recordings) {
     this.recordings = recordings;
+    this.scopes = new RuleScopes(history, recordings);
     this.history = history;
     this.replay = replay;
     this.storedRecordings = storedRecordings;
@@ -70,7 +73,7 @@ public final class Backtest {
     replay.run(plan.evaluatedRange(), alternatives, onEvaluated);
     Backtest backtest =
         new Backtest(history, replay, List.copyOf(stored), RecordingRules.of(groups));
-    RuleAssessor assessor = new RuleAssessor(history, coverage, replay);
+    RuleAssessor assessor = new RuleAssessor(history, coverage, replay, backtest.scopes);
     for (Rule rule : evaluated) {
       if (rule instanceof Rule.Alerting alert) {
         backtest.add(assessor.assess(alert));
@@ -93,7 +96,7 @@ public final class Backtest {
         original.group(),
         variant,
         log.firings(),
-        history.episodesOf(variant),
+        original.episodes(),
         log.pending(),
         original.tested().minus(log.failed()),
         original.evidence().minus(log.failed()),
@@ -142,6 +145,11 @@ public final class Backtest {
     return RuleLimit.in(rule.expression())
         .map(limit -> ValueUnit.of(limit, recordings))
         .orElse(ValueUnit.NONE);
+  }
+
+  /** The labels that the scopes of incidents are matched against for a rule's alerts. */
+  public ScopeLabels scopeOf(Rule.Alerting rule) {
+    return scopes.of(rule);
   }
 
   public History history() {

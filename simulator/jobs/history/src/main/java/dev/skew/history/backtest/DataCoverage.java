@@ -166,7 +166,16 @@ final class DataCoverage {
         inputs = inputs.combine(source.lacking(missing).through(rule), /* needsBoth= */ false);
       }
     }
-    boolean isMissing = inputs.missing.isEmpty() && inputs.times.intersect(range).isEmpty();
+    // An alert that never fired has no series, which is no lack of data.
+    boolean isMissing =
+        inputs.missing.isEmpty()
+            && inputs.times.intersect(range).isEmpty()
+            && rules.stream()
+                .noneMatch(
+                    each ->
+                        each instanceof Rule.Alerting
+                            && each.metrics().contains(selector.metric())
+                            && each.mayFeed(matchers));
     return isMissing
         ? inputs.during(TimeRanges.NONE).lacking(List.of(PromqlEngine.format(selector)))
         : inputs;

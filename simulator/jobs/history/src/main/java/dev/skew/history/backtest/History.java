@@ -2,9 +2,6 @@ package dev.skew.history.backtest;
 
 import dev.skew.judge.evidence.Episodes;
 import dev.skew.judge.evidence.Evidence;
-import dev.skew.judge.evidence.RuleEpisodes;
-import dev.skew.judge.evidence.ScopeLabels;
-import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Expr;
 import dev.skew.observe.telemetry.Series;
@@ -103,10 +100,6 @@ public record History(
 
   public Evidence evidence() {
     return new Evidence(series, range, incidents);
-  }
-
-  public RuleEpisodes episodesOf(Rule.Alerting rule) {
-    return new RuleEpisodes(incidents, ScopeLabels.of(rule, settings.externalLabels()));
   }
 
   /** A routing that gets alerts with the external labels of this history's server. */

@@ -19,7 +19,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides when a rule counts as tested, so that missing data is not mistaken for a quiet rule. */
-record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay) {
+record RuleAssessor(
+    History history, DataCoverage coverage, HistoryReplay replay, RuleScopes scopes) {
   /** A rule with data for a smaller fraction of the range is only partly tested. */
   private static final double MIN_TESTED_RATIO = 0.9;
 
@@ -63,7 +64,7 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
     }
     Optional<DataLoss> loss = DataLoss.of(rule, coverage, history);
     loss.ifPresent(each -> reasons.add(each.description()));
-    RuleEpisodes episodes = history.episodesOf(rule);
+    RuleEpisodes episodes = scopes.episodesOf(rule);
     TimeRanges evidence = tested.minus(episodes.of(Labels.EMPTY).times());
     return new RuleResult(
         replay.group(rule),
@@ -84,7 +85,7 @@ record RuleAssessor(History history, DataCoverage coverage, HistoryReplay replay
         replay.group(rule),
         rule,
         List.of(),
-        history.episodesOf(rule),
+        scopes.episodesOf(rule),
         never,
         never,
         never,

@@ -94,7 +94,7 @@ public final class Marking {
 
   private RuleMarks of(RuleResult result, List<Firing> firings, Optional<RuleLimit> limit) {
     Rule.Alerting rule = result.rule();
-    ScopeLabels scope = ScopeLabels.of(rule, backtest.history().settings().externalLabels());
+    ScopeLabels scope = backtest.scopeOf(rule);
     SeriesKeys keys = new SeriesKeys(rule);
     ShapeReader shapes = new ShapeReader(backtest, result, firings);
     limit.ifPresent(each -> shapes.read(each.measured(), each.sign()));

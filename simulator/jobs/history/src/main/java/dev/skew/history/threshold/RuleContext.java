@@ -41,7 +41,7 @@ record RuleContext(
   }
 
   ScopeLabels scopeLabels() {
-    return ScopeLabels.of(rule(), history().settings().externalLabels());
+    return backtest().scopeOf(rule());
   }
 
   TimeRanges exposure() {

@@ -127,7 +127,8 @@ record StandOuts(List<Episode> incidents, double usual, double background, doubl
         scale == 0
             ? Double.POSITIVE_INFINITY
             : Math.max(OTHER_SCALE * scale, MIN_HEADROOM_ON_OTHER_SCALE * yardstick.headroom);
-    return Math.min(onOtherScale, Math.max(NARROW * spread, halfway));
+    double distinct = Math.max(DISTINCT * spread, MIN_HEADROOM_USED * yardstick.headroom);
+    return Math.min(Math.min(onOtherScale, distinct), Math.max(NARROW * spread, halfway));
   }
 
   /**

@@ -277,6 +277,20 @@ class AllClearTest {
     assertThat(study.fired().text()).isEqualTo(text);
   }
 
+  @ParameterizedTest
+  @CsvSource({"shop, MISSED", "mail, NOT_REACHED"})
+  void aScopeSelectsAnAlertByALabelThatAllItsInputsHave(String job, Kind kind)
+      throws BadFileException {
+    RuleHistory rule =
+        new ShopCase()
+            .with("x{job=\"shop\",host=\"a\"}", m -> isIn(m, at(8, 2), at(8, 3)) ? 70 : 20)
+            .with("x{job=\"mail\",host=\"b\"}", m -> 20)
+            .incident(at(8, 2), 60, job)
+            .study("sum by (host) (x) > 90", "5m");
+
+    assertThat(rule.verdict().kind()).isEqualTo(kind);
+  }
+
   @Test
   void anAlertOnAnotherJobDoesNotHideAMiss() throws BadFileException {
     RuleHistory rule =

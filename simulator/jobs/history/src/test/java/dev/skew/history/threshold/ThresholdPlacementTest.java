@@ -38,7 +38,8 @@ class ThresholdPlacementTest {
             .counting("calls_total{job=\"shop\"}", m -> 600)
             .counting("errors_total{job=\"shop\"}", m -> isIn(m - at(6, 14), 0, 40) ? 120 : 0)
             .counting("calls_total{job=\"refunds\"}", m -> 3)
-            .counting("errors_total{job=\"refunds\"}", m -> isIn(m % 317, 9, 40) && m % 4 == 0 ? 1 : 0)
+            .counting(
+                "errors_total{job=\"refunds\"}", m -> isIn(m % 317, 9, 40) && m % 4 == 0 ? 1 : 0)
             .incident(at(6, 14), 40)
             .study(rules);
 
@@ -134,6 +135,7 @@ class ThresholdPlacementTest {
                 RuleSet.of(
                     RuleFile.read("rules.yml", file, RuleFile.Dialect.DEFAULT), Routing.usual()));
 
+    assertThat(study.rules().get(0).result().reasons()).isEmpty();
     assertThat(edit(study.rules().get(0))).startsWith(firing).contains(recovery).endsWith("for 5m");
   }
 }

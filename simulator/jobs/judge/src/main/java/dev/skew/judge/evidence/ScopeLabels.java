@@ -7,6 +7,7 @@ import dev.skew.rehearse.tune.rule.ExpressionTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * The labels that the scope of an incident is matched against. Besides an alert's own, they include
@@ -14,8 +15,17 @@ import java.util.TreeMap;
  *
  * @param implied apply unless the series has the label
  * @param stated the name and the constant labels of the rule
+ * @param ofInputs the labels that all inputs of a series share; they apply last
  */
-public record ScopeLabels(Labels implied, Labels stated) {
+public record ScopeLabels(Labels implied, Labels stated, UnaryOperator<Labels> ofInputs) {
+
+  public ScopeLabels(Labels implied, Labels stated) {
+    this(implied, stated, series -> Labels.EMPTY);
+  }
+
+  public ScopeLabels withInputs(UnaryOperator<Labels> shared) {
+    return new ScopeLabels(implied, stated, shared);
+  }
 
   public static ScopeLabels of(Rule rule, Labels externalLabels) {
     Map<String, String> fixed = new TreeMap<>();
@@ -33,7 +43,8 @@ public record ScopeLabels(Labels implied, Labels stated) {
 
   /** Completes the labels of an alert, or of a series that the rule's expression returns. */
   public Labels complete(Labels series) {
-    Map<String, String> all = implied.toMap();
+    Map<String, String> all = ofInputs.apply(series).toMap();
+    implied.forEach(all::put);
     series.forEach(all::put);
     stated.forEach(all::put);
     return Labels.of(all);

@@ -1,5 +1,6 @@
 package dev.skew.judge.rule;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.skew.judge.statistics.RoundNumbers;
 import dev.skew.kernel.text.Keyword;
 import dev.skew.observe.lint.RecordingRules;
@@ -30,6 +31,12 @@ public enum ValueUnit implements Keyword {
   public static ValueUnit of(RuleLimit limit, RecordingRules recordings) {
     ValueUnit unit = new Dimensions(recordings).of(limit.measured()).unit();
     return unit == RATIO && Math.abs(limit.value()) > 1 ? NONE : unit;
+  }
+
+  @JsonValue
+  @Override
+  public String label() {
+    return Keyword.super.label();
   }
 
   /** For example, {@code 1d3h}, {@code 1.5 GiB} or {@code 99.9%}. Takes the significant digits. */
