@@ -106,7 +106,7 @@ class ScorecardTest {
             .whole();
 
     assertThat(tally.text())
-        .isEqualTo(caught + (pages == 0 ? ", no false page" : ", 1 false page (1 a week)"));
+        .isEqualTo(caught + (pages == 0 ? ", no false page" : ", 1 false warning (1 a week)"));
   }
 
   @Test
