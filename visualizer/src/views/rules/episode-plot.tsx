@@ -41,7 +41,7 @@ export function EpisodePlot({ example }: { example: Example }) {
           <path d={`M${left} ${ROWS.bottom}H${right}`} />
           {labeled.map((value) => (
             <text key={value} x={left - 6} y={y(value) + 4} textAnchor="end">
-              {valueLabel(value)}
+              {valueLabel(value, example.unit)}
             </text>
           ))}
           <text x={left} y={ROWS.times}>
@@ -75,7 +75,7 @@ export function EpisodePlot({ example }: { example: Example }) {
   );
 }
 
-function layoutOf({ values, threshold, fromMillis, stepMillis }: Example, width: number) {
+function layoutOf({ values, threshold, fromMillis, stepMillis, unit }: Example, width: number) {
   const shown = [...values, threshold].filter((value) => value !== null);
   const low = shown.length === 0 ? 0 : Math.min(...shown);
   const high = shown.length === 0 ? 0 : Math.max(...shown);
@@ -86,7 +86,8 @@ function layoutOf({ values, threshold, fromMillis, stepMillis }: Example, width:
     threshold === null
       ? extremes
       : [threshold, ...extremes.filter((each) => Math.abs(y(each) - y(threshold)) >= LABEL_HEIGHT)];
-  const left = 8 + CHARACTER_WIDTH * Math.max(...labeled.map((each) => valueLabel(each).length));
+  const left =
+    8 + CHARACTER_WIDTH * Math.max(...labeled.map((each) => valueLabel(each, unit).length));
   const right = Math.max(width, left + 1);
   const spanMillis = Math.max(values.length - 1, 1) * stepMillis;
   const x = (millis: number) =>

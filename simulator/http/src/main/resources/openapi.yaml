@@ -6319,6 +6319,7 @@ components:
       required: [title, series, firingFromMillis, firingToMillis, fromMillis, stepMillis, values, threshold]
       properties:
         title: { type: string, description: The expression that has these values. }
+        unit: { $ref: "#/components/schemas/ValueUnit" }
         series: { type: string, description: "Its labels, in braces." }
         firingFromMillis: { type: integer }
         firingToMillis: { type: integer }

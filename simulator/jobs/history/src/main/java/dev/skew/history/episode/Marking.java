@@ -63,11 +63,10 @@ public final class Marking {
   private boolean isListed(Episode answered, Episodes listed) {
     Map<String, String> labels = new TreeMap<>();
     answered.scope().forEach(each -> labels.put(each.name(), each.value()));
-    Labels external = backtest.history().settings().externalLabels();
     List<Labels> alerts =
         backtest.results().stream()
             .filter(each -> answered.scope().get(0).matches(each.rule().name()))
-            .map(each -> ScopeLabels.of(each.rule(), external).complete(Labels.of(labels)))
+            .map(each -> backtest.scopeOf(each.rule()).complete(Labels.of(labels)))
             .toList();
     return listed.harmful().stream()
         .filter(each -> each.window().millisWithin(answered.range()) > 0)

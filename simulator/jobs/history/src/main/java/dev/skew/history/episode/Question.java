@@ -1,5 +1,6 @@
 package dev.skew.history.episode;
 
+import dev.skew.judge.rule.ValueUnit;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.time.TimeRange;
 import java.util.Comparator;
@@ -44,6 +45,7 @@ public record Question(
    */
   public record Example(
       String title,
+      ValueUnit unit,
       String series,
       long firingFromMillis,
       long firingToMillis,

@@ -229,6 +229,7 @@ public final class Questions {
         .forEach(samples -> fill(values, samples, first, step));
     return new Question.Example(
         PromqlEngine.format(shown),
+        backtest.unitOf(result.rule()),
         episode.series().toString(),
         episode.range().fromMillis(),
         episode.range().toMillis(),

@@ -1,7 +1,6 @@
 package dev.skew.history.review;
 
 import dev.skew.history.episode.Question;
-import dev.skew.judge.statistics.RoundNumbers;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.observe.time.TimeText;
 import java.util.ArrayList;
@@ -63,12 +62,12 @@ public final class TextChart {
   private String label(int row) {
     Double threshold = example.threshold();
     if (threshold != null && row == rowOf(threshold)) {
-      return RoundNumbers.text(threshold, LABEL_DIGITS);
+      return example.unit().text(threshold, LABEL_DIGITS);
     }
     if (row == rowOf(scale.getMax())) {
-      return RoundNumbers.text(scale.getMax(), LABEL_DIGITS);
+      return example.unit().text(scale.getMax(), LABEL_DIGITS);
     }
-    return row == 0 ? RoundNumbers.text(scale.getMin(), LABEL_DIGITS) : "";
+    return row == 0 ? example.unit().text(scale.getMin(), LABEL_DIGITS) : "";
   }
 
   private String cells(int row) {

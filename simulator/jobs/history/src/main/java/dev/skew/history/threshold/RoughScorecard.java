@@ -40,7 +40,8 @@ final class RoughScorecard {
           routes.stream()
               .filter(each -> PagingPolicy.isPaging(routing, each.receiver(), alert))
               .findFirst()
-              .orElse(routes.get(0));
+              .or(() -> routes.stream().findFirst())
+              .orElse(routing.root());
       return new Alert(scoring.episodes().of(series), route.grouping(), route.grouping().of(alert));
     }
   }

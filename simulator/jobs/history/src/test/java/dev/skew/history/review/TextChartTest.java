@@ -3,6 +3,7 @@ package dev.skew.history.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.history.episode.Question;
+import dev.skew.judge.rule.ValueUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +38,7 @@ class TextChartTest {
 
   private static Question.Example example(
       List<@Nullable Double> values, @Nullable Double threshold) {
-    return new Question.Example("x", "{}", 63_000, 64_000, 0, 1000, values, threshold, List.of());
+    return new Question.Example(
+        "x", ValueUnit.NONE, "{}", 63_000, 64_000, 0, 1000, values, threshold, List.of());
   }
 }

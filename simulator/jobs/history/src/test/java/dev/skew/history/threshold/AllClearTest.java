@@ -7,9 +7,11 @@ import static dev.skew.history.threshold.ShopCase.edit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.history.PressHistory;
+import dev.skew.history.episode.Question;
 import dev.skew.history.gate.HistoryGate;
 import dev.skew.history.load.HistoryInputs;
 import dev.skew.history.load.HistoryRequest;
+import dev.skew.history.review.TextChart;
 import dev.skew.judge.gate.Gate;
 import dev.skew.judge.verdict.Verdict.Kind;
 import dev.skew.kernel.text.BadFileException;
@@ -289,6 +291,20 @@ class AllClearTest {
             .study("sum by (host) (x) > 90", "5m");
 
     assertThat(rule.verdict().kind()).isEqualTo(kind);
+  }
+
+  @Test
+  void aQuestionShowsValuesInTheirUnit() throws BadFileException {
+    PressHistory history =
+        new PressHistory().with("age_seconds", m -> isIn(m, 500, 560) ? 97_200 : 600);
+    Question question =
+        Studies.study(
+                Studies.rules("alert: A, expr: age_seconds > 86400"), history.request(List.of()))
+            .questions()
+            .get(0);
+
+    assertThat(question.description()).contains("up to 1d3h");
+    assertThat(TextChart.lines(question.example()).get(0)).startsWith("1d3h |");
   }
 
   @Test

@@ -50,6 +50,25 @@ class ThresholdPlacementTest {
   }
 
   @Test
+  void aSummedLabelIsLeftOutAlthoughItsNoiseIsLargerThanTheIncident() throws BadFileException {
+    RuleHistory rule =
+        new ShopCase()
+            .with(
+                "x{job=\"shop\",pool=\"export\"}",
+                m ->
+                    isNoise(m, 1370, 10 + m / 1370 * 37 % 80)
+                        ? 6000 + 1000 * (m / 1370 * 7 % 24)
+                        : 0)
+            .with(
+                "x{job=\"shop\",pool=\"web\"}",
+                m -> isIn(m, at(5, 13), at(5, 13) + 25) ? 12000 : 100)
+            .incident(at(5, 13), 25)
+            .study("sum(x{job=\"shop\"}) > 5000", "2m");
+
+    assertThat(edit(rule)).isEqualTo("sum(x{job=\"shop\", pool!=\"export\"}) > 5000 for 2m");
+  }
+
+  @Test
   void withoutARealEpisodeALargeMoveIsOnlyAnOption() throws BadFileException {
     RuleHistory rule =
         new ShopCase()
