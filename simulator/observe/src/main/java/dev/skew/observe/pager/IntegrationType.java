@@ -40,7 +40,7 @@ public enum IntegrationType {
     return name().toLowerCase(Locale.ROOT) + "_configs";
   }
 
-  boolean sendsResolvedByDefault() {
+  public boolean sendsResolvedByDefault() {
     return sendsResolved;
   }
 

@@ -39,7 +39,7 @@ public final class AlertTemplate {
    */
   public static AlertTemplate parse(String alert, String text) {
     try {
-      return new AlertTemplate(alert, text, Parser.parse(VARIABLES + text));
+      return new AlertTemplate(alert, text, Parser.parse(VARIABLES + text, Functions::isKnown));
     } catch (TemplateException e) {
       int offset = Math.max(0, e.offset() - VARIABLES.length());
       throw new TemplateException(offset, String.valueOf(e.getMessage()));

@@ -170,17 +170,17 @@ final class Execution {
     if (pipeline.isDeclaration()) {
       variables.add(new Variable(name, value));
     } else {
-      variable(name).value = value;
+      variable(name, pipeline.commands().get(0).location()).value = value;
     }
   }
 
-  private Variable variable(String name) {
+  private Variable variable(String name, Location location) {
     for (int i = variables.size() - 1; i >= 0; i--) {
       if (variables.get(i).name.equals(name)) {
         return variables.get(i);
       }
     }
-    throw new AssertionError("the parser accepted an undefined variable: " + name);
+    throw new Failure(location, "undefined variable: " + name);
   }
 
   private Object commands(Pipeline pipeline, Object dot) {
@@ -221,7 +221,7 @@ final class Execution {
       return constant.value();
     }
     if (operand instanceof Operand.Variable variable) {
-      return variable(variable.name()).value;
+      return variable(variable.name(), variable.location()).value;
     }
     if (operand instanceof Operand.Nested nested) {
       return value(nested.pipeline(), dot);

@@ -21,7 +21,7 @@ final class GoLiterals {
   /** Returns a {@code Long} for an integer or character, and otherwise a {@code Double}. */
   static Object number(TemplateToken token) {
     if (token.kind() == TemplateToken.Kind.CHARACTER) {
-      return (long) string(token.text()).codePointAt(0);
+      return character(token);
     }
     String plain = token.text().replace("_", "");
     if (INTEGER.matcher(plain).matches()) {
@@ -36,6 +36,16 @@ final class GoLiterals {
       throw badNumber(token);
     }
     return value.getAsDouble();
+  }
+
+  /** Braces in single quotes are an escape of Jinja, which never reaches Go. */
+  private static Long character(TemplateToken token) {
+    String text = token.text();
+    String body = text.substring(1, text.length() - 1);
+    if (body.codePointCount(0, body.length()) > 1 && !body.matches(".*[\\\\{}].*")) {
+      throw new TemplateException(token.offset(), "malformed character constant: " + text);
+    }
+    return (long) string(text).codePointAt(0);
   }
 
   private static Long integer(String text) {

@@ -20,8 +20,8 @@ final class Lexer {
               + "|(?<variable>\\$[\\p{L}\\p{Nd}_]*)"
               + "|(?<number>[+-]?(?:[0-9]|\\.[0-9])(?:[0-9a-fA-FxXoO_.pP]|(?<=[eEpP])[+-])*)"
               + "|(?<word>[\\p{L}_][\\p{L}\\p{Nd}_]*)"
-              + "|(?<string>\"(?:[^\"\\\\\n]|\\\\.)*\"|`[^`]*`)"
-              + "|(?<character>'(?:[^'\\\\\n]|\\\\.)+')"
+              + "|(?<string>\"(?:[^\"\\\\\n]++|\\\\.)*+\"|`[^`]*`)"
+              + "|(?<character>'(?:[^'\\\\\n]++|\\\\.)++')"
               + "|(?<sign>:=|[|(),.=])");
 
   private final String text;
@@ -109,7 +109,8 @@ final class Lexer {
       throw new TemplateException(open, "unclosed comment");
     }
     position = end + 2;
-    trimsNext = text.startsWith(" -" + CLOSE, position);
+    trimsNext =
+        text.startsWith("-" + CLOSE, position + 1) && Character.isWhitespace(text.charAt(position));
     position += trimsNext ? 2 : 0;
     if (!text.startsWith(CLOSE, position)) {
       throw new TemplateException(open, "comment ends before closing delimiter");

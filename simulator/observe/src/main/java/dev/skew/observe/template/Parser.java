@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A recursive descent parser for templates ({@code text/template/parse}). */
 final class Parser {
@@ -25,6 +26,7 @@ final class Parser {
   private static final Set<String> ENDS = Set.of("end", "else");
 
   private final String text;
+  private final Predicate<String> isFunction;
   private final List<TemplateToken> tokens;
   private final Map<String, List<Node>> definitions = new HashMap<>();
   private final Deque<String> variables = new ArrayDeque<>(List.of("$"));
@@ -32,8 +34,9 @@ final class Parser {
   private int depth;
   private int loops;
 
-  private Parser(String text) {
+  private Parser(String text, Predicate<String> isFunction) {
     this.text = text;
+    this.isFunction = isFunction;
     this.tokens = Lexer.tokens(text);
   }
 
@@ -44,8 +47,8 @@ final class Parser {
    */
   record Parsed(List<Node> nodes, Map<String, List<Node>> definitions) {}
 
-  static Parsed parse(String text) {
-    Parser parser = new Parser(text);
+  static Parsed parse(String text, Predicate<String> isFunction) {
+    Parser parser = new Parser(text, isFunction);
     List<Node> nodes = parser.nodes();
     if (parser.peek().kind() != Kind.END) {
       throw parser.unexpected("input");
@@ -108,13 +111,31 @@ final class Parser {
       throw unexpected("define clause");
     }
     close("define clause");
+    definition(name, "define clause");
+  }
+
+  /** Parses the body of a named template, which sees nothing of its surroundings. */
+  private void definition(TemplateToken name, String context) {
     Deque<String> outerVariables = new ArrayDeque<>(variables);
+    int outerLoops = loops;
     variables.clear();
     variables.push("$");
-    definitions.put(string(name), nodes());
-    end("define clause");
+    loops = 0;
+    List<Node> body = nodes();
+    end(context);
+    if (isBlank(definitions.getOrDefault(string(name), List.of()))) {
+      definitions.put(string(name), body);
+    } else if (!isBlank(body)) {
+      throw new TemplateException(name.offset(), "multiple definition of template " + name.text());
+    }
+    loops = outerLoops;
     variables.clear();
     variables.addAll(outerVariables);
+  }
+
+  private static boolean isBlank(List<Node> nodes) {
+    return nodes.stream()
+        .allMatch(each -> each instanceof Node.Text plain && plain.text().isBlank());
   }
 
   private Node action() {
@@ -124,6 +145,7 @@ final class Parser {
       case "with" -> branch(Branch.Kind.WITH);
       case "range" -> branch(Branch.Kind.RANGE);
       case "template" -> invoke();
+      case "block" -> block();
       case "break" -> loopControl(LoopControl.BREAK);
       case "continue" -> loopControl(LoopControl.CONTINUE);
       default -> output();
@@ -143,6 +165,14 @@ final class Parser {
     }
     close(word.text());
     return control;
+  }
+
+  /** A block defines a template, and calls it in place. */
+  private Node block() {
+    TemplateToken name = tokens.get(next + 1);
+    Node call = invoke();
+    definition(name, "block clause");
+    return call;
   }
 
   private Node invoke() {
@@ -170,7 +200,7 @@ final class Parser {
     if (tokens.get(Math.min(next + 1, tokens.size() - 1)).is(Kind.WORD, "else")) {
       take();
       take();
-      if (kind == Branch.Kind.IF && peek().is(Kind.WORD, "if")) {
+      if (kind != Branch.Kind.RANGE && peek().is(Kind.WORD, context)) {
         // A single end closes both branches.
         otherwise = List.of(branch(kind));
         popVariables(mark);
@@ -209,19 +239,18 @@ final class Parser {
   private Pipeline pipeline(String context) {
     List<String> targets = new ArrayList<>();
     boolean isDeclaration = targets(targets, context);
+    // Go notices only at execution that such a variable has no value yet.
+    targets.forEach(variables::push);
     List<Command> commands = new ArrayList<>();
     do {
       commands.add(command(context));
-    } while (takeIf("|"));
+    } while (takeIf("|") && peek().kind() != Kind.CLOSE && !peek().is(Kind.SIGN, ")"));
     for (Command each : commands.subList(1, commands.size())) {
       Operand operand = each.operands().get(0);
       if (operand instanceof Operand.Constant || operand instanceof Operand.Dot) {
         throw new TemplateException(
             operand.location().offset(), "non executable command in pipeline stage 2");
       }
-    }
-    if (isDeclaration) {
-      targets.forEach(variables::push);
     }
     return new Pipeline(targets, isDeclaration, commands);
   }
@@ -243,9 +272,6 @@ final class Parser {
       targets.add(take().text());
     }
     boolean isDeclaration = peek().is(Kind.SIGN, ":=");
-    if (!isDeclaration) {
-      targets.forEach(name -> requireVariable(name, peek()));
-    }
     take();
     return isDeclaration;
   }
@@ -330,12 +356,12 @@ final class Parser {
     return new Operand.Nested(pipeline, location(open));
   }
 
-  private static Operand word(TemplateToken token, Location location) {
+  private Operand word(TemplateToken token, Location location) {
     return switch (token.text()) {
       case "true", "false" -> new Operand.Constant(Boolean.valueOf(token.text()), location);
       case "nil" -> new Operand.Constant(GoNil.NIL, location);
       default -> {
-        if (!Functions.isKnown(token.text())) {
+        if (!isFunction.test(token.text())) {
           throw new TemplateException(
               token.offset(), "function " + Quotes.quote(token.text()) + " not defined");
         }
