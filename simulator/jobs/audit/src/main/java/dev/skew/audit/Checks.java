@@ -6,6 +6,7 @@ import dev.skew.audit.check.CheckInfo;
 import dev.skew.audit.check.comment.InvalidIgnoreCheck;
 import dev.skew.audit.check.connection.ConnectionChecks;
 import dev.skew.audit.check.delivery.DeliveryChecks;
+import dev.skew.audit.check.expression.EvaluationChecks;
 import dev.skew.audit.check.expression.ExpressionCheck;
 import dev.skew.audit.check.grafana.BrokenProvisioningCheck;
 import dev.skew.audit.check.loading.LoadingChecks;
@@ -25,6 +26,7 @@ public final class Checks {
               SeriesChecks.ALL,
               ConnectionChecks.ALL,
               MonitorChecks.ALL,
+              EvaluationChecks.ALL,
               DeliveryChecks.ALL,
               ServerChecks.ALL,
               List.<Check>of(
@@ -32,7 +34,7 @@ public final class Checks {
                       CheckInfo.of(
                           "broken-provisioning",
                           List.of(Stage.LOAD, Stage.DELIVER),
-                          "A defect in the provisioning of Grafana, such as a missing data source or contact point, two rules with one `uid`, or email without SMTP.")),
+                          "A defect in the provisioning of Grafana, such as a missing data source or contact point, two rules with one `uid`, an expression that reads a missing query, or email without SMTP.")),
                   new InvalidIgnoreCheck(
                       CheckInfo.of(
                           "invalid-ignore",

@@ -86,6 +86,28 @@ class AuditCasesTest {
           monitor-removed         | YES        | ''
           job-is-monitor-name     | NO         | not-scraped
           default-alerts-blind    | ''         | not-selected
+          am-control              | YES        | ''
+          am-inline-variable      | NO         | not-delivered
+          am-inline-field         | NO         | not-delivered
+          am-template-syntax      | NO         | not-delivered
+          am-always-muted         | NO         | not-delivered
+          am-scheme               | NO         | wrong-address
+          prom-slow-scrape        | NO         | slow-scrape
+          prom-labelkeep          | NO         | empty-job
+          prom-targets-file       | NO         | invalid-file
+          prom-rule-limit         | YES        | group-limit
+          compose-extends         | NO         | not-loaded
+          op-control              | YES        | ''
+          op-am-port              | NO         | wrong-address
+          op-two-auths            | NO         | invalid-file
+          op-cert-without-key     | NO         | invalid-file
+          op-probe-port           | NO         | invalid-file
+          gf-control              | YES        | ''
+          gf-uid-characters       | NO         | invalid-file
+          gf-range-reversed       | NO         | invalid-file
+          gf-unknown-type         | NO         | invalid-file
+          gf-bad-for              | NO         | invalid-file
+          gf-dangling-ref         | NO         | broken-provisioning
           """;
 
   @ParameterizedTest

@@ -8,6 +8,7 @@ import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.source.SourceCode;
 import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.testkit.Checkout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,15 @@ public record Team(Map<String, String> files) {
               RULES,
               "ops/alertmanager.yml",
               ROUTING));
+
+  /** The files of a directory in {@code audit-cases}. */
+  public static Team ofCase(String directory) {
+    Map<String, String> files = new TreeMap<>();
+    RepositoryFile.at(
+            Checkout.path("simulator/jobs/audit/src/test/resources/audit-cases/" + directory))
+        .forEach(each -> files.put(each.path(), each.content().get()));
+    return new Team(files);
+  }
 
   /** The team on Compose, with another expression for the alert LoadHigh. */
   public static Team alertingOn(String expression) {

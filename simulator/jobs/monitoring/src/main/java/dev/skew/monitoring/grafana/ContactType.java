@@ -3,6 +3,7 @@ package dev.skew.monitoring.grafana;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.observe.pager.IntegrationType;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -24,6 +25,24 @@ enum ContactType {
   WEBEX,
   WEBHOOK;
 
+  /** The names of all types that Grafana 12 has. */
+  static List<String> allNames() {
+    return Stream.concat(
+            Stream.of(values()).map(each -> each.name().toLowerCase(Locale.ROOT)),
+            Stream.of(
+                "dingding",
+                "googlechat",
+                "kafka",
+                "line",
+                "mqtt",
+                "oncall",
+                "prometheus-alertmanager",
+                "sensugo",
+                "threema",
+                "wecom"))
+        .toList();
+  }
+
   static Optional<ContactType> of(ConfigFile integration) {
     return Stream.of(values())
         .filter(each -> each.name().equalsIgnoreCase(integration.text("type")))
@@ -42,9 +61,11 @@ enum ContactType {
       case EMAIL -> List.of("addresses");
       case OPSGENIE -> List.of("apiKey");
       case PAGERDUTY -> List.of("integrationKey");
-      case SLACK -> settings.has("token") ? List.of() : List.of("url");
+      case SLACK ->
+          settings.has("token") && !settings.has("url") ? List.of("recipient") : List.of("url");
+      case PUSHOVER -> List.of("userKey", "apiToken");
       case TELEGRAM -> List.of("bottoken", "chatid");
-      case JIRA, PUSHOVER, SNS, WEBEX -> List.of();
+      case JIRA, SNS, WEBEX -> List.of();
     };
   }
 }

@@ -8,15 +8,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Finds the rules that Grafana accepts at its start, but cannot evaluate. */
 record RuleDefects(Installation grafana, ProvisionedSources sources) {
+  /** A longer name can be a variable that the deployment fills in. */
+  private static final Pattern MATH_VARIABLE = Pattern.compile("\\$\\{?([A-Z]\\d?)\\b(?! \\w)");
+
   List<ProvisioningDefect> all() {
     List<ProvisioningDefect> defects = new ArrayList<>(replacedRules());
     for (ConfigFile rule : grafana.rules()) {
       if (!rule.isTrue("isPaused") && !rule.has("record")) {
         defects.addAll(sources.missingFor(rule));
-        brokenCondition(rule).ifPresent(defects::add);
+        danglingReference(rule).or(() -> brokenCondition(rule)).ifPresent(defects::add);
       }
     }
     return defects;
@@ -45,6 +50,42 @@ record RuleDefects(Installation grafana, ProvisionedSources sources) {
       }
     }
     return defects;
+  }
+
+  /**
+   * Grafana builds the graph of all expressions, even of those that the condition does not need.
+   */
+  private static Optional<ProvisioningDefect> danglingReference(ConfigFile rule) {
+    List<ConfigFile> nodes = rule.items("data");
+    if (!nodes.stream().allMatch(each -> Placeholders.isLiteral(each.text("refId")))) {
+      return Optional.empty();
+    }
+    return nodes.stream()
+        .filter(each -> !GrafanaRules.isQuery(each.root()))
+        .flatMap(each -> inputsOf(each.section("model")))
+        .filter(name -> Placeholders.isLiteral(name) && node(rule, name).isEmpty())
+        .findFirst()
+        .map(
+            name ->
+                ProvisioningDefect.ofRule(
+                    rule,
+                    "every evaluation fails: an expression reads %s, which is no refId of the rule"
+                        .formatted(name),
+                    "name the refId of a query or of another expression",
+                    Conclusion.YES));
+  }
+
+  private static Stream<String> inputsOf(ConfigFile model) {
+    String expression = model.text("expression");
+    return switch (model.text("type")) {
+      case "reduce", "resample", "threshold" ->
+          Stream.of(expression.replaceFirst("^\\$(?!\\{)", ""));
+      case "math" -> MATH_VARIABLE.matcher(expression).results().map(each -> each.group(1));
+      case "classic_conditions" ->
+          model.items("conditions").stream()
+              .flatMap(each -> each.texts("query", "params").stream().limit(1));
+      default -> Stream.empty();
+    };
   }
 
   private static Optional<ProvisioningDefect> brokenCondition(ConfigFile rule) {

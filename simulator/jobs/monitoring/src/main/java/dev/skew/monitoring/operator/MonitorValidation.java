@@ -9,6 +9,7 @@ import dev.skew.monitoring.scrape.ScrapeConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -17,7 +18,10 @@ import java.util.stream.Stream;
  * pkg/prometheus/resource_selector.go}).
  */
 final class MonitorValidation {
-  private static final Pattern HOST_AND_PORT = Pattern.compile("[\\w.:\\[\\]-]+");
+  private static final Pattern HOST_AND_PORT =
+      Pattern.compile(
+          "(?:[\\w.-]++|\\[[\\p{XDigit}:.]++])(?::(?<port>\\d{1,5}))?|[\\p{XDigit}.]*+:[\\p{XDigit}.]*+:[\\p{XDigit}:.]*+");
+  private static final int MAX_PORT = 65_535;
 
   private final Manifest monitor;
   private final MonitorKind kind;
@@ -41,6 +45,10 @@ final class MonitorValidation {
     for (ConfigFile endpoint : kind.endpointsOf(monitor)) {
       checkTimeout(endpoint);
       checkPort(endpoint);
+      ClientSettings.check(endpoint)
+          .forEach(
+              each -> objections.add(rejection(each.place().origin(), each.reason(), each.fix())));
+      endpoint.items("dnsSDConfigs").forEach(this::checkDns);
       if (kind == MonitorKind.PROBE) {
         checkProbe(endpoint);
       } else if (kind == MonitorKind.SERVICE) {
@@ -109,13 +117,29 @@ final class MonitorValidation {
               "add targets.staticConfig or targets.ingress"));
     }
     String address = spec.text("prober", "url");
-    if (!HOST_AND_PORT.matcher(address).matches()
-        && !Placeholders.areIn(address + spec.text("prober"))) {
+    if (!isHostWithOptionalPort(address) && !Placeholders.areIn(address + spec.text("prober"))) {
       objections.add(
           rejection(
               spec.originAt("prober", "url"),
-              "prober.url is not a host with an optional port",
+              "prober.url is not a host with an optional port number",
               "write HOST:PORT, and use prober.scheme and prober.path for the rest"));
+    }
+  }
+
+  private static boolean isHostWithOptionalPort(String address) {
+    Matcher parts = HOST_AND_PORT.matcher(address);
+    if (!parts.matches()) {
+      return false;
+    }
+    String port = parts.group("port");
+    return port == null || (Integer.parseInt(port) > 0 && Integer.parseInt(port) <= MAX_PORT);
+  }
+
+  private void checkDns(ConfigFile discovery) {
+    if (discovery.text("type").matches("A|AAAA|MX|NS")
+        && !discovery.has("port")
+        && !discovery.hasTemplatedKeys()) {
+      objections.add(rejection(discovery.origin(), "only SRV records need no port", "add port"));
     }
   }
 

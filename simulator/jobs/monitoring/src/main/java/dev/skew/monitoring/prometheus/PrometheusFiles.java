@@ -156,6 +156,9 @@ public record PrometheusFiles(
         .forEach(each -> objections.add(each.unless(doubtOfUse)));
     jobs.forEach(
         job -> job.settings().ifPresent(settings -> rejectTargets(job, settings, doubtOfUse)));
+    jobs.stream()
+        .flatMap(job -> new TargetFileRules(files, job).objections())
+        .forEach(each -> objections.add(each.unless(doubtOfUse)));
     return server;
   }
 

@@ -17,12 +17,12 @@ public record Generator(ConfigFile entry) {
     return under("configMapGenerator", repository);
   }
 
-  static List<Generator> in(Repository repository) {
+  public static List<Generator> in(Repository repository) {
     return Stream.concat(ofSecrets(repository).stream(), ofConfigMaps(repository).stream())
         .toList();
   }
 
-  String name() {
+  public String name() {
     return entry.text("name");
   }
 
@@ -33,7 +33,7 @@ public record Generator(ConfigFile entry) {
         .toList();
   }
 
-  List<String> fileKeys() {
+  public List<String> fileKeys() {
     return entry.texts("files").stream().map(Generator::keyOf).toList();
   }
 

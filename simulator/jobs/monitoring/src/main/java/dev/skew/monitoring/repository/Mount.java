@@ -20,7 +20,7 @@ public record Mount(String target, Optional<String> source) {
   }
 
   /** The source for the entries of a ConfigMap or Secret. */
-  static String volume(String name) {
+  public static String volume(String name) {
     return EMBEDDED + name;
   }
 
@@ -35,7 +35,7 @@ public record Mount(String target, Optional<String> source) {
   }
 
   /** The path that it gives a file, if it contains that file. */
-  Optional<String> pathOf(String id) {
+  public Optional<String> pathOf(String id) {
     return source
         .filter(each -> isEmbedded(each) == isEmbedded(id))
         .flatMap(each -> FileNames.below(each, id))

@@ -62,6 +62,10 @@ public record RuleUnit(
         .flatMap(rule -> ExprTrees.walk(rule.expression(), Expr.VectorSelector.class));
   }
 
+  public Optional<RuleGroup> groupOf(Rule rule) {
+    return rules.groups().stream().filter(group -> group.rules().contains(rule)).findFirst();
+  }
+
   /** The first line of a rule. */
   public Origin originOf(Rule rule) {
     return rule.source().values().stream()

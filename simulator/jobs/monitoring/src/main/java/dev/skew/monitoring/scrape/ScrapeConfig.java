@@ -85,6 +85,13 @@ public record ScrapeConfig(
         : metricRelabeling.stepThatRemoves(label, PartialLabels.ANY);
   }
 
+  /** The step of metric relabeling that leaves all samples without a metric name. */
+  public Optional<Origin> stepThatRemovesNames() {
+    return metricRelabeling.mayRenameMetrics()
+        ? Optional.empty()
+        : metricRelabeling.stepThatRemoves(Labels.NAME, PartialLabels.NONE);
+  }
+
   /** Whether it asks for the status page of a web server, which Prometheus cannot parse. */
   public boolean readsStatusPage() {
     return path.matches("/((nginx|stub|basic)_status|server-status)/?");

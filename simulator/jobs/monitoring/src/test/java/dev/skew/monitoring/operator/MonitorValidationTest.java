@@ -29,6 +29,11 @@ class MonitorValidationTest {
           ''                  | metricRelabelings: [{ sourceLabels: [a] }]           | without targetLabel
           ''                  | relabelings: [{ action: hashmod, targetLabel: a }]   | without modulus
           ''                  | metricRelabelings: [{ action: labeldrop, sourceLabels: [a] }] | with sourceLabels
+          ''                  | authorization: { type: Bearer }                      | has no credentials
+          ''                  | oauth2: { tokenUrl: a, clientSecret: { key: a } }    | has no clientId
+          ''                  | tlsConfig: { keyFile: /a }                           | without a certificate
+          ''                  | tlsConfig: { caFile: /a, ca: { secret: { key: a } } } | both ca and caFile
+          ''                  | noProxy: localhost                                   | without a proxy
           version: v2.35.0    | relabelings: [{ action: lowercase, targetLabel: a }] | for Prometheus 2.35
           version: v2.55.0    | relabelings: [{ targetLabel: a.b }]                  | this targetLabel
           arbitraryFSAccessThroughSMs: { deny: true } | bearerTokenFile: /token      | reads a file
@@ -53,6 +58,8 @@ class MonitorValidationTest {
           ''                 | interval: "", bearerTokenFile: /token
           ''                 | interval: "${EVERY}", scrapeTimeout: 5m
           ''                 | relabelings: [{ action: "${ACTION}" }]
+          ''                 | bearerTokenSecret: { key: "" }, basicAuth: { username: { key: a } }
+          ''                 | tlsConfig: { cert: {}, certFile: /a, keyFile: /b }
           version: v3.1.0    | relabelings: [{ targetLabel: a.b }]
           """)
   void accepts(String settings, String endpoint) {

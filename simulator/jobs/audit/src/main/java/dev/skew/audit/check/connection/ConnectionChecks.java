@@ -26,7 +26,7 @@ public final class ConnectionChecks {
       CheckInfo.of(
           "wrong-address",
           List.of(Stage.SCRAPE, Stage.DELIVER),
-          "A target, Alertmanager or receiver that cannot be reached. Examples are a wrong host or port, `localhost` for another container, two containers that share no network, a Service that does not select its pods, and a receiver with a sample value such as `your-password`.");
+          "A target, Alertmanager or receiver that cannot be reached. Examples are a wrong host or port, `localhost` for another container, two containers that share no network, a Service that does not select its pods, HTTPS to an Alertmanager without TLS, and a receiver with a sample value such as `your-password`.");
   static final CheckInfo WRONG_PATH =
       CheckInfo.of(
           "wrong-path",
@@ -46,7 +46,7 @@ public final class ConnectionChecks {
               CheckInfo.of(
                   "empty-job",
                   List.of(Stage.SCRAPE),
-                  "A job whose relabeling drops all of its targets. Also a job that is named after a workload but does not discover it, for example because it searches another namespace.")),
+                  "A job whose relabeling drops all of its targets, or the names of its metrics. Also a job that is named after a workload but does not discover it, for example because it searches another namespace.")),
           new WrongAnnotationCheck(
               CheckInfo.of(
                   "wrong-annotation",

@@ -31,6 +31,7 @@ record EmptyJobCheck(CheckInfo info) implements Check {
         .flatMap(
             job ->
                 checkListed(job)
+                    .or(() -> checkNames(job))
                     .or(() -> checkDiscovered(job, inspection))
                     .map(each -> each.breaking(job.part()))
                     .stream())
@@ -50,6 +51,18 @@ record EmptyJobCheck(CheckInfo info) implements Check {
                     each.originAt("relabel_configs"),
                     "relabeling drops every target of the job " + job.name(),
                     "correct the step that keeps or drops"));
+  }
+
+  /** Prometheus fails a scrape at the first sample without a name. */
+  private Optional<AuditFinding> checkNames(ScrapeConfig job) {
+    return job.stepThatRemovesNames()
+        .map(
+            step ->
+                info.error(
+                    step,
+                    "every scrape of the job %s fails, because this step removes __name__"
+                        .formatted(job.name()),
+                    "make the step keep __name__"));
   }
 
   private Optional<AuditFinding> checkDiscovered(ScrapeConfig job, Inspection inspection) {

@@ -2,6 +2,7 @@ package dev.skew.audit.check.connection;
 
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.monitoring.Wiring;
+import dev.skew.monitoring.evidence.PartialLabels;
 import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.operator.Monitor;
 import dev.skew.monitoring.operator.OperatorSelection;
@@ -11,6 +12,7 @@ import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.Manifest;
 import dev.skew.monitoring.scrape.Address;
+import dev.skew.monitoring.scrape.ScrapeConfigReader;
 import dev.skew.monitoring.scrape.Target;
 import java.util.List;
 import java.util.Optional;
@@ -77,11 +79,31 @@ record ServerAddresses(Wiring wiring, PrometheusServer server) {
     return Address.parse(endpoint.text("name") + "." + endpoint.text("namespace") + ".svc")
         .flatMap(
             address ->
-                new ServiceAddresses(wiring, Optional.empty()).check(address, endpoint.origin()));
+                new ServiceAddresses(wiring, Optional.empty()).check(address, endpoint.origin()))
+        .or(
+            () ->
+                server.rules() instanceof OperatorSelection sender
+                    ? new AlertmanagerEndpoints(wiring).checkOperated(endpoint, sender)
+                    : Optional.empty());
   }
 
   private Optional<AuditFinding> checkAlertmanager(Target target) {
-    return check(target).or(() -> checkOwnPort(target)).or(() -> checkPathPrefix(target));
+    return check(target)
+        .or(() -> checkOwnPort(target))
+        .or(() -> checkPathPrefix(target))
+        .or(() -> checkProtocol(target));
+  }
+
+  private Optional<AuditFinding> checkProtocol(Target target) {
+    if (!(server.rules() instanceof RulePatterns patterns)) {
+      return Optional.empty();
+    }
+    return patterns.config().items("alerting", "alertmanagers").stream()
+        .filter(entry -> ScrapeConfigReader.targets(entry, PartialLabels.NONE).contains(target))
+        .findFirst()
+        .flatMap(
+            entry ->
+                new AlertmanagerEndpoints(wiring).checkPlain(entry, wiring.hosts().of(target)));
   }
 
   private Optional<AuditFinding> checkOwnPort(Target target) {
@@ -165,7 +187,7 @@ record ServerAddresses(Wiring wiring, PrometheusServer server) {
             .orElse(""));
   }
 
-  private static String normalized(String prefix) {
+  static String normalized(String prefix) {
     return "/" + prefix.replaceAll("^/|/$", "");
   }
 }

@@ -1,227 +1,160 @@
 package dev.skew.audit.check.delivery;
 
 import dev.skew.audit.check.CheckInfo;
+import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
-import dev.skew.monitoring.Wiring;
-import dev.skew.monitoring.evidence.Answer;
+import dev.skew.audit.trace.RoutedAlert;
+import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
-import dev.skew.monitoring.evidence.Placeholders;
-import dev.skew.monitoring.repository.ConfigFile;
-import dev.skew.monitoring.repository.Container;
-import dev.skew.monitoring.repository.FileNames;
-import dev.skew.monitoring.repository.Mount;
 import dev.skew.monitoring.routing.Integration;
-import dev.skew.monitoring.routing.Router;
-import dev.skew.monitoring.victoria.VictoriaStack;
-import dev.skew.observe.promql.Quotes;
-import java.util.ArrayList;
+import dev.skew.observe.template.ReceiverTemplate;
+import dev.skew.observe.template.SampleNotification;
+import dev.skew.observe.template.TemplateException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the settings of integrations whose templates fail. Alertmanager notices this only when it
- * notifies.
+ * Tries the templates of each integration on sample notifications. Alertmanager parses its template
+ * files when it starts, but notices every other error only when it notifies.
  */
-final class BrokenTemplates {
-  private static final Pattern CALL =
-      Pattern.compile("\\{\\{-?\\s*+template\\s++\"([\\w. /-]++)\"");
-  private static final Pattern DEFINITION =
-      Pattern.compile("\\b(?:define|block)\\s++\\\\?[\"`]([\\w. /-]++)");
-  private static final Pattern CONDITION =
-      Pattern.compile("\\{\\{-?\\s*+(if|with|range\\s++\\.Alerts\\.Resolved)\\b");
-  private static final Pattern BUILT_IN =
-      Pattern.compile(
-          "__(alertmanager(URL)?|subject|description|text_alert_list(_markdown)?)|\\w+\\.default\\.\\w+");
+record BrokenTemplates(CheckInfo info, RoutedTree tree, TemplateLibrary library) {
+  private static final Fact NO_OTHER_FILE =
+      Origin.ASSUMED.says("no file outside these inputs defines it");
 
-  /** A function to which an action pipes data that only Alertmanager has. */
-  private static final Pattern PIPE =
-      Pattern.compile(
-          "\\{\\{-?\\s*+\\.(?:(?:Common|Group)?(?:Labels|Annotations)|Status)[\\w.]*+\\s*+\\|\\s*+(\\w++)");
+  /** Which notifications an error stops. */
+  private enum Reach {
+    ALL("notifications fail"),
+    BY_LABELS("notifications fail for some labels or annotations"),
+    /** The first notification of an alert leaves. */
+    LATER("notifications with several or resolved alerts can fail");
 
-  /** The template functions of Go and of Alertmanager 0.34. */
-  private static final List<String> FUNCTIONS =
-      List.of(
-          "and",
-          "or",
-          "not",
-          "eq",
-          "ne",
-          "lt",
-          "le",
-          "gt",
-          "ge",
-          "call",
-          "html",
-          "js",
-          "urlquery",
-          "index",
-          "slice",
-          "len",
-          "print",
-          "printf",
-          "println",
-          "toUpper",
-          "toLower",
-          "title",
-          "trimSpace",
-          "join",
-          "match",
-          "safeHtml",
-          "safeUrl",
-          "urlUnescape",
-          "reReplaceAll",
-          "stringSlice",
-          "routeLabels",
-          "date",
-          "tz",
-          "now",
-          "since",
-          "humanizeDuration",
-          "toDate",
-          "mustToDate",
-          "toJson",
-          "base64encode",
-          "base64decode",
-          "list",
-          "append",
-          "dict");
+    private final String effect;
 
-  private final CheckInfo info;
-  private final Wiring wiring;
-
-  /** The files that define each template; null until one is called. */
-  private @Nullable Map<String, List<String>> definitions;
-
-  BrokenTemplates(CheckInfo info, Wiring wiring) {
-    this.info = info;
-    this.wiring = wiring;
-  }
-
-  Stream<AuditFinding> in(Router router) {
-    return Integration.of(router).stream()
-        .flatMap(
-            integration ->
-                integration
-                    .settings()
-                    .descendants()
-                    .flatMap(
-                        setting ->
-                            checkFunctions(setting).or(() -> checkCalls(setting, router)).stream())
-                    .min(Comparator.comparing(AuditFinding::level))
-                    .map(each -> each.breaking(integration.part()))
-                    .stream());
-  }
-
-  private Optional<AuditFinding> checkFunctions(ConfigFile setting) {
-    return names(PIPE, setting.text())
-        .filter(name -> !FUNCTIONS.contains(name))
-        .findFirst()
-        .map(
-            name ->
-                info.error(
-                    setting.origin(),
-                    "notifications fail, because the templates of Alertmanager have no function "
-                        + name,
-                    "use a function that they have, such as or and toUpper"));
-  }
-
-  private Optional<AuditFinding> checkCalls(ConfigFile setting, Router router) {
-    String text = setting.text();
-    List<String> own = names(DEFINITION, text).toList();
-    for (MatchResult call : CALL.matcher(text).results().toList()) {
-      String name = call.group(1);
-      Answer isLoaded =
-          BUILT_IN.matcher(name).matches() || own.contains(name)
-              ? Answer.YES
-              : isLoaded(name, router);
-      if (isLoaded != Answer.YES) {
-        Level level =
-            CONDITION.matcher(text).region(0, call.start()).find() ? Level.WARNING : Level.ERROR;
-        AuditFinding finding =
-            info.at(
-                setting.origin(),
-                level,
-                "notifications fail, because Alertmanager loads no template " + Quotes.quote(name),
-                "define it in a file that is mounted and listed under templates");
-        return Optional.of(
-            isLoaded == Answer.NO
-                ? finding
-                : finding
-                    .asNote()
-                    .because(Origin.ASSUMED.says("no file outside these inputs defines it")));
-      }
+    Reach(String effect) {
+      this.effect = effect;
     }
-    return Optional.empty();
   }
 
-  private Answer isLoaded(String template, Router router) {
-    ConfigFile file = router.file();
-    // The Alertmanager resource lists the templates for a base that is itself a resource.
-    boolean isResource = !file.root().path().isEmpty();
-    List<String> patterns = file.texts("templates");
-    if (!isResource && patterns.isEmpty() && file.text("templates").isEmpty()) {
-      return Answer.NO;
-    }
-    List<String> files = filesDefining(template);
-    Answer isDefined =
-        files.isEmpty() && !VictoriaStack.definesTemplate(template, wiring.repository())
-            ? Answer.UNKNOWN
-            : Answer.YES;
-    return wiring.containers().stream()
-        .filter(router::isRunBy)
+  /** An error in a setting, or in a template that it calls. */
+  private record Defect(
+      Origin place, Reach reach, String reason, boolean isUndefined, List<Fact> evidence) {}
+
+  Stream<AuditFinding> findings() {
+    return Stream.concat(
+        library.syntaxErrors().stream().map(this::refusal),
+        Integration.of(tree.router()).stream().flatMap(each -> check(each).stream()));
+  }
+
+  private AuditFinding refusal(Fact error) {
+    return info.error(
+            error.origin(),
+            "Alertmanager does not start with this template file: " + error.text(),
+            fixFor(error.text()))
+        .because(library.assumptions())
+        .breaking(tree.router().part());
+  }
+
+  private Optional<AuditFinding> check(Integration integration) {
+    return TemplatedSettings.of(integration, library.release())
         .flatMap(
-            container ->
-                patterns.stream()
-                    .map(pattern -> loads(container, pattern, files).orElse(isDefined)))
-        .reduce(Answer::or)
-        .orElse(isDefined);
+            settings ->
+                settings.texts().stream()
+                    .flatMap(text -> defectOf(text, settings.sendsResolved()).stream())
+                    .map(defect -> report(defect, integration, settings.sendsDespiteFailure()))
+                    .min(
+                        Comparator.comparing((AuditFinding each) -> each.broken().isEmpty())
+                            .thenComparing(AuditFinding::level)));
   }
 
-  /** Returns empty if Skew does not read all files that the pattern can match. */
-  private static Optional<Answer> loads(Container container, String pattern, List<String> files) {
-    String path = FileNames.resolve(container.configurationPath(), pattern);
-    boolean isKnown =
-        path.endsWith(".tmpl")
-            && !Placeholders.areIn(path)
-            && container.isKnownAt(path)
-            && container.mounts().stream()
-                .flatMap(each -> each.source().stream())
-                .noneMatch(Mount::isEmbedded);
-    return isKnown
+  private Optional<Defect> defectOf(TemplateText setting, boolean sendsResolved) {
+    ReceiverTemplate template;
+    try {
+      template = ReceiverTemplate.parse(setting.text(), library.release());
+    } catch (TemplateException e) {
+      return library.isFinal(setting, e.offset())
+          ? Optional.of(
+              new Defect(
+                  setting.originAt(e.offset()),
+                  Reach.ALL,
+                  String.valueOf(e.getMessage()),
+                  /* isUndefined= */ false,
+                  List.of()))
+          : Optional.empty();
+    }
+    Optional<ReceiverTemplate.Failure> first =
+        template.failureOn(SampleNotification.ONE_FIRING_ALERT, library::find);
+    if (first.isPresent()) {
+      return locate(first.get(), first.get().isCertain() ? Reach.ALL : Reach.BY_LABELS, setting);
+    }
+    return template
+        .failureOn(
+            sendsResolved ? SampleNotification.ANY_ALERTS : SampleNotification.FIRING_ALERTS,
+            library::find)
+        .flatMap(each -> locate(each, Reach.LATER, setting));
+  }
+
+  private Optional<Defect> locate(
+      ReceiverTemplate.Failure failure, Reach reach, TemplateText setting) {
+    Optional<TemplateText> file = library.textOf(failure.source());
+    TemplateText text = file.orElse(setting);
+    List<Fact> evidence =
+        file.isPresent()
+            ? Stream.concat(
+                    Stream.of(setting.origin().says("uses this template")),
+                    library.assumptions().stream())
+                .toList()
+            : List.of();
+    return library.isFinal(text, failure.offset())
         ? Optional.of(
-            Answer.of(
-                files.stream()
-                    .flatMap(each -> container.pathsOf(each).stream())
-                    .anyMatch(FileNames.glob(path))))
+            new Defect(
+                text.originAt(failure.offset()),
+                reach,
+                failure.reason(),
+                failure.missing().isPresent(),
+                evidence))
         : Optional.empty();
   }
 
-  /** A file is also a template of its own name. */
-  private List<String> filesDefining(String template) {
-    if (definitions == null) {
-      Map<String, List<String>> found = new TreeMap<>();
-      for (String file : wiring.repository().files().keySet()) {
-        Stream<String> defined =
-            wiring.repository().linesOf(file).stream()
-                .filter(line -> line.contains("{{"))
-                .flatMap(line -> names(DEFINITION, line));
-        Stream.concat(Stream.of(FileNames.last(file)), defined)
-            .forEach(name -> found.computeIfAbsent(name, key -> new ArrayList<>()).add(file));
-      }
-      definitions = found;
+  private AuditFinding report(Defect defect, Integration integration, boolean sendsDespiteFailure) {
+    boolean isCutOff = sendsDespiteFailure && defect.reach() == Reach.ALL;
+    String effect =
+        isCutOff
+            ? "notifications are sent without some or all of their text, and may be refused"
+            : defect.reach().effect;
+    AuditFinding finding =
+        info.at(
+                defect.place(),
+                defect.reach() == Reach.ALL && !isCutOff ? Level.ERROR : Level.WARNING,
+                effect + ": " + defect.reason(),
+                defect.isUndefined()
+                    ? "define it in a file that is mounted and listed under templates"
+                    : fixFor(defect.reason()))
+            .because(defect.evidence());
+    if (defect.isUndefined() && !library.isComplete()) {
+      finding = finding.asNote().because(NO_OTHER_FILE);
     }
-    return definitions.getOrDefault(template, List.of());
+    return defect.reach() == Reach.LATER
+        ? finding.affecting(alertsOf(integration))
+        : finding.breaking(integration.part());
   }
 
-  private static Stream<String> names(Pattern pattern, String text) {
-    return pattern.matcher(text).results().map(each -> each.group(1));
+  private List<AlertName> alertsOf(Integration integration) {
+    return tree.loaded()
+        .filter(each -> each.receivers().contains(integration.receiver()))
+        .map(RoutedAlert::name)
+        .toList();
+  }
+
+  private static String fixFor(String reason) {
+    if (reason.matches(
+        "undefined variable \"\\$(labels|value)\"|a notification has no field (Labels|Annotations)")) {
+      return "use .CommonLabels or .CommonAnnotations, or .Labels and .Annotations inside range .Alerts";
+    }
+    return reason.startsWith("function ")
+        ? "use a function that this version of Alertmanager has; it lacks those of Helm and Prometheus"
+        : "correct the template, and try it with amtool template render";
   }
 }

@@ -12,6 +12,9 @@ import java.util.stream.Stream;
 final class MutedTimes {
   private static final int DAY_MINUTES = 24 * 60;
 
+  /** Earlier years have passed. The audit reads no clock, so that its results stay the same. */
+  private static final int FIRST_CURRENT_YEAR = 2027;
+
   private MutedTimes() {}
 
   static boolean isAlwaysMuted(Route route) {
@@ -23,7 +26,12 @@ final class MutedTimes {
         && route.activeIntervals().stream()
             .filter(each -> !route.muteIntervals().contains(each))
             .flatMap(each -> each.periods().stream())
-            .allMatch(each -> cover(route.muteIntervals(), each));
+            .allMatch(each -> hasPassed(each) || cover(route.muteIntervals(), each));
+  }
+
+  private static boolean hasPassed(TimeInterval.Period period) {
+    List<TimeInterval.Range> years = period.fields().get(Field.YEARS);
+    return years != null && years.stream().allMatch(each -> each.last() < FIRST_CURRENT_YEAR);
   }
 
   private static boolean cover(List<TimeInterval> intervals, TimeInterval.Period period) {

@@ -6,6 +6,7 @@ import dev.skew.audit.check.Inspection;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.finding.Level;
 import dev.skew.audit.trace.Trace;
+import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.routing.Router;
 import dev.skew.observe.pager.PagingPolicy;
 import dev.skew.observe.promql.Quotes;
@@ -19,7 +20,8 @@ record NotDeliveredCheck(CheckInfo info) implements Check {
 
   @Override
   public List<AuditFinding> run(Inspection inspection) {
-    BrokenTemplates templates = new BrokenTemplates(info, inspection.wiring());
+    Wiring wiring = inspection.wiring();
+    TemplateCatalog catalog = new TemplateCatalog(wiring.repository());
     Stream<AuditFinding> inTrees =
         RoutedTree.allOf(inspection)
             .flatMap(
@@ -28,7 +30,12 @@ record NotDeliveredCheck(CheckInfo info) implements Check {
                         new LostAlerts(info, tree).findings(),
                         muted(tree.router()),
                         delayed(tree),
-                        templates.in(tree.router())))
+                        new BrokenTemplates(
+                                info,
+                                tree,
+                                new TemplateLibrary(
+                                    TemplateSetup.of(wiring, tree.router()), catalog))
+                            .findings()))
             .flatMap(each -> each);
     Stream<AuditFinding> dropped =
         inspection.traces().stream()
@@ -63,7 +70,7 @@ record NotDeliveredCheck(CheckInfo info) implements Check {
                         "the route to " + Quotes.quote(route.receiver()) + " is muted at all times",
                         route.activeIntervals().isEmpty()
                             ? "narrow its mute_time_intervals"
-                            : "give its active_time_intervals a time that is not muted")
+                            : "give its active_time_intervals a future time that is not muted")
                     .breaking(router.partOf(route)));
   }
 
