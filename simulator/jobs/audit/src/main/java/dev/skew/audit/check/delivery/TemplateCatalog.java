@@ -24,9 +24,18 @@ final class TemplateCatalog {
   private final Repository repository;
   private final List<TemplateText> texts = new ArrayList<>();
   private final Set<String> names = new HashSet<>(); // never iterated
+  private boolean isSearched;
 
   TemplateCatalog(Repository repository) {
     this.repository = repository;
+  }
+
+  /** Most routings need no file, so the repository is searched only on demand. */
+  private void search() {
+    if (isSearched) {
+      return;
+    }
+    isSearched = true;
     repository.files().keySet().forEach(name -> add(TemplateText.ofFile(name, contentOf(name))));
     repository.ofKind(DataObject.CONFIG_MAP, DataObject.SECRET).forEach(this::addEntries);
     repository.releases().forEach(this::addValues);
@@ -46,6 +55,7 @@ final class TemplateCatalog {
   }
 
   List<TemplateText> texts() {
+    search();
     return texts;
   }
 
@@ -53,6 +63,7 @@ final class TemplateCatalog {
    * Whether any text, readable or not, seems to define a template. A file is one of its own name.
    */
   boolean mayDefine(String name) {
+    search();
     return names.contains(name) || VictoriaStack.definesTemplate(name, repository);
   }
 

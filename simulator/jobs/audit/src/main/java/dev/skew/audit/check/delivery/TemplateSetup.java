@@ -105,7 +105,9 @@ record TemplateSetup(
       catalog.texts().stream().filter(each -> matches(pattern, each.id())).forEach(found::add);
     }
     List<String> listed = resources.stream().flatMap(TemplateSetup::listedEntries).toList();
-    catalog.texts().stream().filter(each -> listed.contains(each.id())).forEach(found::add);
+    for (String id : listed) {
+      catalog.texts().stream().filter(each -> each.id().equals(id)).forEach(found::add);
+    }
     return nearestOfEach(found);
   }
 
