@@ -95,6 +95,13 @@ class ExportedMetricsTest {
 
     assertThat(team.findings()).isEqualTo("note not-exported");
     assertThat(team.adding("ops/queries.yaml", queries).findings()).isEmpty();
+
+    Team ignoring = team.adding("ops/queries.yaml", queries).replacing("EXTEND_QUERY_PATH", "A");
+    assertThat(ignoring.path("LoadHigh").isWired()).isEqualTo(Answer.NO);
+    assertThat(ignoring.outcome().statements())
+        .anyMatch(each -> each.contains("--extend.query-path"));
+    assertThat(ignoring.replacing("environment:", "env_file: .env, environment:").findings())
+        .isEmpty();
   }
 
   @Test

@@ -34,6 +34,21 @@ class StockExportersTest {
     assertThat(Team.ON_COMPOSE.replacing("node_load5", metric).findings()).isEqualTo(findings);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "kube_deployment_replicas_available, true",
+    "container_cpu_usage_percent, true",
+    "node_systemd_unit_state, true",
+    "kube_deployment_status_replicas_available, false",
+    "kube_customresource_backup_info, false",
+    "container_oom_events_total, false"
+  })
+  void theExportersOfAStackHaveOnlyTheirStockMetrics(String metric, boolean isReported) {
+    String findings = onStack(metric + " > 1").findings();
+
+    assertThat(findings.matches(".*(not-exported|dropped-metric).*")).isEqualTo(isReported);
+  }
+
   @Test
   void theLabelsOfObjectsNeedAnAllowlist() {
     Team team = onStack("kube_pod_labels{label_app=\"web\"} > 0");

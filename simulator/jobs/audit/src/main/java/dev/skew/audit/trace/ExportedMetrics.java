@@ -59,7 +59,7 @@ final class ExportedMetrics {
             supply ->
                 withoutName(supply)
                     .or(() -> withoutCollector(supply))
-                    .filter(any -> !isAddedByTeam(supply)));
+                    .filter(any -> supply.additions().isEmpty() || !isDefinedByTeam(supply)));
   }
 
   private static boolean runs(KnownExporter exporter, Scrape scrape) {
@@ -121,7 +121,12 @@ final class ExportedMetrics {
     return supply.all.stream().flatMap(each -> each.version().stream());
   }
 
-  private static String fixOf(Supply supply) {
+  private String fixOf(Supply supply) {
+    if (isDefinedByTeam(supply)) {
+      ExporterCatalog.Additions way = supply.catalog.additions().orElseThrow();
+      return "start it with --%s, without which it ignores the file that defines this metric"
+          .formatted(way.flag());
+    }
     Version release = versionsOf(supply).findFirst().orElse(supply.catalog.lastRelease());
     return MetricNames.nearest(supply.metric, supply.catalog.namesIn(release))
             .map(name -> "write " + name + ", if that is meant")
@@ -163,7 +168,7 @@ final class ExportedMetrics {
     }
     if (scrapes.select(request.matchers(), /* isOfScrape= */ false).stream()
         .anyMatch(each -> each.program().isRelay())) {
-      return Level.NOTE;
+      return request.exporter().isPresent() ? Level.WARNING : Level.NOTE;
     }
     return supply.additions().isPresent() ? Level.WARNING : Level.ERROR;
   }
@@ -203,7 +208,7 @@ final class ExportedMetrics {
   }
 
   /** A script writes the whole name; the name of a query and of a column add up to it. */
-  private boolean isAddedByTeam(Supply supply) {
+  private boolean isDefinedByTeam(Supply supply) {
     if (supply.catalog.additions().isEmpty()) {
       return false;
     }

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
  * What the files say about one place where an exporter runs.
  *
  * @param isFork whether its image comes from someone who may have changed its metrics
- * @param settings its flags and the names of its variables; empty unless all are known
+ * @param settings its flags, and the names of its variables or of their sources; empty unless all
+ *     are known
  */
 record Installation(
     Origin origin, boolean isFork, Optional<Version> version, Optional<List<String>> settings) {

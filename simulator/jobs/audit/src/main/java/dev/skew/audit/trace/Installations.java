@@ -81,6 +81,7 @@ final class Installations {
 
   private static List<String> settingsOf(Container container) {
     List<String> settings = new ArrayList<>(container.arguments());
+    Stream.of("env_file", "envFrom").filter(container::hasSetting).forEach(settings::add);
     for (ConfigFile definition : container.definitions()) {
       settings.addAll(definition.entries("environment").keySet());
       definition.texts("environment").forEach(each -> settings.add(each.replaceFirst("=.*", "")));

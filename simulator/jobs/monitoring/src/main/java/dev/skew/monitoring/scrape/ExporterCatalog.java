@@ -44,7 +44,7 @@ public record ExporterCatalog(
   }
 
   /** The way in which a team gives the exporter metrics of its own. */
-  public record Additions(Pattern setting, String title, boolean areUsual) {}
+  public record Additions(String title, String flag, Pattern setting, boolean areUsual) {}
 
   /** A part of the exporter that a flag turns on or off. */
   public record Collector(String name, String flag, Pattern metrics, boolean isOptional) {
@@ -83,8 +83,9 @@ public record ExporterCatalog(
 
   private static Additions readAdditions(YamlValue entry) {
     return new Additions(
-        Pattern.compile(entry.textAt("setting"), Pattern.CASE_INSENSITIVE),
         entry.textAt("title"),
+        entry.textAt("flag"),
+        Pattern.compile(entry.textAt("setting"), Pattern.CASE_INSENSITIVE),
         Boolean.parseBoolean(entry.textAt("usual")));
   }
 

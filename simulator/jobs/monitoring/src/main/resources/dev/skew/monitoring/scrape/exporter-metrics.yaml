@@ -7,7 +7,8 @@
 #   covers      a regular expression for the names about which the entry decides
 #   open        one for the names among them that depend on the watched system, and so may exist
 #   shared      true if applications and other exporters often begin their metrics with the same word
-#   additions   the flag or variable by which a team adds metrics, and whether many teams do
+#   additions   how a team adds metrics: the flag, a regular expression for the settings that may
+#               have its effect, and whether many teams do
 #   absent      names of known-metrics.txt that only such an addition provides
 #   flag        the beginning of the flags that turn its collectors on and off
 #   collectors  each with its metrics; an optional one is off by default
@@ -18,7 +19,8 @@
   releases: { from: '0.16', to: '1.12' }
   covers: node_(boot|context|cpu|disk|entropy|filefd|filesystem|load|memory|network|pressure|procs|systemd|timex|uname).*
   open: node_memory_([A-Z]\w*_bytes|HugePages_\w+|numa_\w+|(active|inactive|wired|user_wired|free|total|cache|buffer|size|laundry|compressed|internal|purgeable|available|process|pinned|swap\w*)_bytes(_total)?|swapped\w+)|node_network_(receive|transmit)_(?!(error|dropp)\w*s_total|drops)\w+_total|node_network_(receive|transmit)_errors_total|node_(load|cpu|memory|disk|network|boot|context)[a-z]\w*
-  additions: { setting: collector.textfile, title: a textfile collector }
+  additions:
+    { title: a textfile collector, flag: collector.textfile.directory, setting: collector.textfile }
   flag: collector
   collectors:
     - { name: cpu, metrics: 'node_cpu_(seconds|guest_seconds)_total' }
@@ -266,6 +268,7 @@
   images: (prom|prometheus|bitnami\w*)/blackbox-exporter
   releases: { from: '0.12', to: '0.28' }
   covers: probe_.*
+  shared: true
   metrics:
     - since: '0.13'
       names: [probe_dns_serial, probe_icmp_duration_seconds]
@@ -582,7 +585,8 @@
   covers: pg_.*
   open: pg_(settings_.*|static|exporter_.*|stat_database_(conflicts_confl_.*|checksum_.*)|stat_replication_(reply_time|(?!.*_(seconds|bytes)$)\w*(lsn|location|_lag))|stat_archiver_(last_\w+_time|stats_reset))
   shared: true
-  additions: { setting: query.path, title: a custom query, usual: true }
+  additions:
+    { title: a custom query, flag: extend.query-path, setting: query.path|env_file|envFrom, usual: true }
   absent: [pg_replication_lag]
   flag: collector
   collectors:
