@@ -52,9 +52,20 @@ final class ExportedMetrics {
 
   /** Returns empty if one of the targets may have the metric. */
   Optional<Presence> check(String metric, Sources best) {
+    // The kubelet is named like cAdvisor, but serves the metrics of containers at another path.
+    List<Scrape> serving =
+        best.scrapes().stream()
+            .filter(each -> each.program().role() != TargetPrograms.Role.KUBELET)
+            .toList();
     return ExporterCatalog.about(metric)
-        .filter(catalog -> best.scrapes().stream().allMatch(each -> runs(catalog.exporter(), each)))
-        .map(catalog -> supplyOf(metric, catalog, best))
+        .filter(any -> !serving.isEmpty())
+        .filter(catalog -> serving.stream().allMatch(each -> runs(catalog.exporter(), each)))
+        .map(
+            catalog ->
+                supplyOf(
+                    metric,
+                    catalog,
+                    new Sources(best.request(), best.fit(), serving, best.labels())))
         .flatMap(
             supply ->
                 withoutName(supply)
