@@ -66,6 +66,21 @@ class LocalDoubtTest {
   }
 
   @Test
+  void theValuesOfTheStackAreFoundWithoutTheChartAroundThem() {
+    List<RepositoryFile> values =
+        RepositoryFile.at(CASES.resolve("nested-stack-values/values.yaml"));
+
+    assertThat(new Outcome(Auditor.ofFiles(Wiring.read(values))).defects())
+        .isEqualTo("error invalid-file");
+  }
+
+  @Test
+  void aListedRuleWithAnEmptyExpressionIsInvalid() {
+    assertThat(audit("rules-in-values", text -> text.replace("probe_success < 0", "")).defects())
+        .isEqualTo("error invalid-file");
+  }
+
+  @Test
   void aVmRuleLacksItsVmAlert() {
     assertThat(audit("vmrule-params", text -> text).path("OrdersDown").loaded().doubt())
         .contains(Doubt.NO_SERVER);

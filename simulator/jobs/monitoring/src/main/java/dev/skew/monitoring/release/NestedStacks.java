@@ -3,6 +3,7 @@ package dev.skew.monitoring.release;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Release;
+import dev.skew.monitoring.repository.Repository;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -20,16 +21,28 @@ final class NestedStacks {
 
   private NestedStacks() {}
 
-  /** The further releases. Values that one of the given releases of the stack gets make none. */
-  static List<Release> in(List<Release> releases) {
+  /**
+   * The further releases, in the values of the given ones and in files that none of them uses.
+   * Values that a given release of a monitoring chart gets make none.
+   */
+  static List<Release> in(List<Release> releases, Repository repository) {
     NestedStacks search = new NestedStacks();
-    releases.stream()
-        .filter(each -> ValuesFiles.CHARTS.contains(each.chart()))
-        .flatMap(each -> each.layers().stream())
-        .forEach(layer -> search.taken.add(layer.origin()));
-    releases.stream()
-        .filter(each -> !ValuesFiles.CHARTS.contains(each.chart()))
-        .forEach(search::searchBelow);
+    Set<String> used = new HashSet<>(); // never iterated
+    List<Release> parents = new ArrayList<>();
+    for (Release release : releases) {
+      release.layers().forEach(layer -> used.add(layer.origin().source()));
+      if (ValuesFiles.CHARTS.contains(release.chart())) {
+        release.layers().forEach(layer -> search.taken.add(layer.origin()));
+      } else {
+        parents.add(release);
+      }
+    }
+    for (ConfigFile file : repository.documents()) {
+      if (!used.contains(file.origin().source())) {
+        parents.add(ValuesFiles.undeclared("", file.origin()).plus(List.of(file)));
+      }
+    }
+    parents.forEach(search::searchBelow);
     return search.found;
   }
 

@@ -48,7 +48,7 @@ public final class Releases {
     declared.stream()
         .filter(each -> !ValuesFiles.CHARTS.contains(each.chart()))
         .forEach(releases::add);
-    NestedStacks.in(releases).forEach(each -> releases.add(withName(each, repository)));
+    NestedStacks.in(releases, repository).forEach(each -> releases.add(withName(each, repository)));
     releases.forEach(release -> release.layers().forEach(each -> used.add(each.origin().source())));
     releases.addAll(new ValuesFiles(repository).ofOtherCharts(used));
     return releases;

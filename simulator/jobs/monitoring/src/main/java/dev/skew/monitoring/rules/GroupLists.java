@@ -45,7 +45,7 @@ public final class GroupLists {
   }
 
   private static boolean isRule(ConfigFile item) {
-    return item.has("expr") && (item.has("alert") || item.has("record"));
+    return item.entries().containsKey("expr") && (item.has("alert") || item.has("record"));
   }
 
   /** Any other key shows that a template builds the rule, and may change it. */
