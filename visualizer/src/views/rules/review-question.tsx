@@ -36,7 +36,7 @@ export function ReviewQuestion(props: {
   return (
     <>
       <p aria-live="polite">
-        <b>{alert}</b>, {plural(pages, "page")}: {description}
+        <b>{alert}</b>, {plural(pages, "notification")}: {description}
       </p>
       {pagerTitles.length > 0 && <p className="dim">In the pager: {pagerTitles.join("; ")}</p>}
       <EpisodePlot example={example} />

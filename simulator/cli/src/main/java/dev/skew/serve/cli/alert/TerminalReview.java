@@ -116,7 +116,9 @@ final class TerminalReview {
     print(
         "%s: %s, %s"
             .formatted(
-                position, question.rule().name(), Sentences.count(question.pages(), "page")));
+                position,
+                question.rule().name(),
+                Sentences.count(question.pages(), "notification")));
     print(question.description());
     question.pagerTitles().forEach(title -> print("In the pager: " + title));
     List<String> chart = TextChart.lines(question.example());

@@ -76,10 +76,10 @@ class TuneReviewIT {
 
     assertThat(first.err())
         .containsSubsequence(
-            "Question 1 of 2: MirrorBehind, 7 pages",
+            "Question 1 of 2: MirrorBehind, 7 notifications",
             "between 01:30 and 02:30 UTC",
             "^ firing",
-            "Question 2 of 2: MirrorBehind, 1 page",
+            "Question 2 of 2: MirrorBehind, 1 notification",
             "saved 2 answers");
     JsonNode report = JsonText.parse(first.out());
     assertThat(report.at("/rules/0/verdict").asText()).isEqualTo("noisy");

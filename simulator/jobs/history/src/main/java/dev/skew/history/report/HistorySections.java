@@ -229,7 +229,7 @@ public record HistorySections(HistoryStudy study, List<ReportedRule> rules, bool
             "Episodes to review",
             QUESTIONS
                 .unless(isDetailed)
-                .table(List.of("alert", "pages", "guess", "episodes"), rows))
+                .table(List.of("alert", "notifications", "guess", "episodes"), rows))
         .counting(rows, "group");
   }
 

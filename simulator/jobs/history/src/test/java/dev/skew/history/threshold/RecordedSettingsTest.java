@@ -13,12 +13,17 @@ import dev.skew.judge.score.Tally;
 import dev.skew.judge.setting.Proposal;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.AlertSteps;
 import dev.skew.observe.pager.Routing;
+import dev.skew.observe.pager.UnsentRules;
 import dev.skew.observe.promql.PromqlEngine;
+import dev.skew.observe.relabel.RelabelConfig;
+import dev.skew.observe.telemetry.AnchoredRegex;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.tune.rule.RuleSet;
 import dev.skew.rehearse.tune.rule.Threshold;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import org.junit.jupiter.api.Test;
@@ -59,6 +64,32 @@ class RecordedSettingsTest {
       assertThat(cell.estimated()).isFalse();
       assertThat(cell.falsePages()).isEqualTo(option.whole().falsePages());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"replace, 24 false pages (28 a week)", "drop, no false page"})
+  void notificationsFollowTheRelabelingOfAlerts(String action, String result)
+      throws BadFileException {
+    RelabelConfig step =
+        new RelabelConfig(
+            RelabelConfig.Action.valueOf(action.toUpperCase(Locale.ROOT)),
+            List.of("severity"),
+            ";",
+            AnchoredRegex.compile("warning", /* dotAll= */ true),
+            0,
+            "severity",
+            "critical");
+    Routing routing =
+        Routing.usual()
+            .withUnsent(new UnsentRules(List.of(), List.of(), new AlertSteps(List.of(step))));
+
+    RuleHistory rule =
+        study(
+            RuleSet.of(Studies.rules(RULE).groups(), routing),
+            m -> isIncident(m) ? 900 : blips(m),
+            ACCEPTING);
+
+    assertThat(rule.whole().text()).endsWith(result);
   }
 
   @ParameterizedTest
@@ -103,7 +134,7 @@ class RecordedSettingsTest {
     RuleHistory asked = study(Studies.rules(RULE), values, ACCEPTING.withBudget("2/week"));
 
     assertThat(unasked.proposals()).isEmpty();
-    assertThat(thresholdOf(asked.proposals().get(0))).isEqualTo(200);
+    assertThat(thresholdOf(asked.proposals().get(0))).isEqualTo(150);
   }
 
   @Test
