@@ -47,6 +47,7 @@ class BacktestTuneIT {
             Files.writeString(directory.resolve("rules.yml"), RULES).toString(),
             "--scenario=" + Files.writeString(directory.resolve("small.yaml"), SCENARIO),
             "--seeds=1..2",
+            "--accept-guesses",
             "--write=" + tuned,
             history,
             incident);

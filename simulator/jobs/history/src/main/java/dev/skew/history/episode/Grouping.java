@@ -47,6 +47,9 @@ record Grouping(LabelPattern labels, double cut) {
    */
   private static final double STEP_AMONG_OUTLIERS = 3;
 
+  /** So many of the next larger episodes are usual too, and need no question of their own. */
+  private static final int TOO_MANY_FOR_OUTLIERS = 30;
+
   /** The largest size that would still be like the first of some ascending sizes. */
   private interface Limit {
     double ofFirst(int count, double[] sizes);
@@ -148,9 +151,14 @@ record Grouping(LabelPattern labels, double cut) {
       usual = halves.get().get(0);
       outliers.addAll(halves.get().get(1).episodes());
     }
-    return outliers.isEmpty()
-        ? Stream.of(usual)
-        : Stream.concat(Stream.of(usual), byLargeSteps(all.with(outliers)));
+    List<EpisodeGroup> larger =
+        outliers.isEmpty() ? List.of() : byLargeSteps(all.with(outliers)).toList();
+    if (larger.isEmpty() || larger.get(0).episodes().size() < TOO_MANY_FOR_OUTLIERS) {
+      return Stream.concat(Stream.of(usual), larger.stream());
+    }
+    List<RuleEpisode> common = new ArrayList<>(usual.episodes());
+    common.addAll(larger.get(0).episodes());
+    return Stream.concat(Stream.of(all.with(common)), larger.stream().skip(1));
   }
 
   private Stream<EpisodeGroup> byLargeSteps(EpisodeGroup group) {

@@ -78,7 +78,7 @@ public final class Marking {
     return incidents;
   }
 
-  /** Marks the firings that the backtest found. Those of an untested rule mean nothing. */
+  /** Marks the firings that the backtest found, unless the rule could not be tested. */
   public RuleMarks of(RuleResult result) {
     return of(
         result,

@@ -136,6 +136,14 @@ class MarkingTest {
   }
 
   @Test
+  void twoSizesThatAreBothCommonAreOneQuestion() throws BadFileException {
+    incidents = List.of();
+    IntToDoubleFunction values = m -> isIn(m % 220, 0, 5) ? 150 : isIn(m % 220, 90, 95) ? 250 : 20;
+
+    assertThat(questions(new PressHistory().with("x", values))).hasSize(1);
+  }
+
+  @Test
   void anEpisodeAtAnUnusualHourHasItsOwnQuestion() throws BadFileException {
     incidents = List.of();
     IntToDoubleFunction nights = m -> (m % DAY < 420 && isIn(m % 170, 0, 20)) ? 150 : 20;
