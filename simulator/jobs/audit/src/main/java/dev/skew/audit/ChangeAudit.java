@@ -40,7 +40,7 @@ public final class ChangeAudit {
     Regressions.Result result =
         regressions.addTo(
             audit.findings(),
-            onlyNew.apply(known, audit.defects()),
+            onlyNew.apply(known, audit.findings()),
             onlyNew.apply(
                 silencedIn(earlier.audit()).stream().map(renaming).toList(), silencedIn(audit)));
     return audit.since(result, baseline(base, known, before, result.findings(), now));

@@ -39,7 +39,7 @@ final class Impact {
 
   /** Whether a part that it breaks still works. */
   Conclusion survival() {
-    Fact fact = finding.place().says(finding.message() + " (" + finding.check() + ")");
+    Fact fact = finding.asFact();
     return check.decides(finding)
         ? Conclusion.no(fact).because(finding.evidence().stream().filter(Fact::isAssumed).toList())
         : Conclusion.unknown(check.doubt(), fact);

@@ -93,6 +93,26 @@ class AuditSinceIT {
   }
 
   @Test
+  void aDeletedFileIsNamedAsInTheWorkingTreeInEveryFormat() throws Exception {
+    write(
+        "ops/prometheus.yml",
+        "rule_files: [more.yml]\nalerting: { alertmanagers: [{ static_configs: [{ targets: [a.test] }] }] }\n");
+    write("ops/more.yml", RULES.replace("Old, expr: up > 1", "Beat, expr: vector(1)"));
+    Files.delete(directory.resolve("ops/rules.yml"));
+    commit();
+    Files.delete(directory.resolve("ops/prometheus.yml"));
+
+    Terminal.Answer answer = audit("ops", "HEAD", "text");
+
+    assertThat(answer.exitCode()).isEqualTo(1);
+    assertThat(answer.out()).contains("(regression)").doesNotContain("skew-base");
+    assertThat(JsonText.parse(audit("ops", "HEAD", "json").out()).at("/since/passed"))
+        .hasToString("false");
+    assertThat(JsonText.parse(audit("ops", "HEAD", "sarif").out()).findValuesAsText("uri"))
+        .contains("ops/prometheus.yml");
+  }
+
+  @Test
   void aMissingCommitIsExplained() throws Exception {
     commit();
     git("clone", "--depth=1", "--no-single-branch", directory.toUri().toString(), "shallow");

@@ -2,6 +2,8 @@ package dev.skew.audit.change;
 
 import dev.skew.audit.check.comment.Silences;
 import dev.skew.audit.finding.AlertName;
+import dev.skew.audit.finding.AuditFinding;
+import dev.skew.audit.finding.Level;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
 import java.util.ArrayList;
@@ -15,10 +17,11 @@ import java.util.stream.Collectors;
  * hides no later one. The exception is {@code ignore-file}.
  */
 final class Acceptance {
+  private final Silences silences;
   private final List<Silences.Comment> added = new ArrayList<>();
 
   Acceptance(Comparison comparison) {
-    Silences silences = new Silences(comparison.now().wiring().repository());
+    this.silences = new Silences(comparison.now().wiring().repository());
     List<List<String>> earlier =
         new Silences(comparison.before().wiring().repository())
             .allOf(ChangeChecks.REGRESSION.name()).stream()
@@ -46,6 +49,11 @@ final class Acceptance {
   /** The reason of a comment at a rule, or of one that names the alert. */
   Optional<Fact> reasonFor(AlertName alert) {
     return first(each -> each.subject().equals(alert.name()) || each.appliesTo(alert.origin()));
+  }
+
+  /** A note is silenced like any other finding. */
+  Optional<Fact> reasonForNote(AuditFinding finding) {
+    return finding.level() == Level.NOTE ? silences.reasonFor(finding) : Optional.empty();
   }
 
   private Optional<Fact> first(Predicate<Silences.Comment> fits) {

@@ -3,6 +3,7 @@ package dev.skew.audit.change;
 import dev.skew.audit.check.comment.Silences;
 import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.AuditFinding;
+import dev.skew.audit.finding.Level;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
 /** Turns what a change loses into findings, one for each edit. */
 public final class Regressions {
   private static final int MAX_EFFECTS = 2;
+  private static final String UNDO = "undo the edit, or adapt the monitoring to it";
 
   private final Comparison comparison;
   private final List<Edit> edits;
@@ -80,13 +82,11 @@ public final class Regressions {
    * Adds the regressions to the findings of the current revision. A new defect that already reports
    * the effect of an edit gets the edit as evidence instead.
    *
-   * @param newDefects the errors and warnings among the findings that the earlier revision lacks
+   * @param added the findings that the earlier revision lacks
    * @param newlySilenced the silenced findings that the earlier revision lacks
    */
   public Result addTo(
-      List<AuditFinding> findings,
-      List<AuditFinding> newDefects,
-      List<AuditFinding> newlySilenced) {
+      List<AuditFinding> findings, List<AuditFinding> added, List<AuditFinding> newlySilenced) {
     List<Loss> losses =
         comparison.losses().stream()
             .filter(loss -> newlySilenced.stream().noneMatch(each -> reports(each, loss)))
@@ -94,12 +94,12 @@ public final class Regressions {
     Result result = new Result(new ArrayList<>(findings), new ArrayList<>());
     if (blame.hasSuspects()) {
       for (Blame.Cause cause : blame.causesOf(losses)) {
-        report(Optional.of(cause.edit()), cause.losses(), newDefects, result);
+        report(Optional.of(cause.edit()), cause.losses(), added, result);
       }
     } else {
-      report(Optional.empty(), losses, newDefects, result);
+      report(Optional.empty(), losses, added, result);
     }
-    unreadEdits().ifPresent(result.findings::add);
+    unreadEdits().ifPresent(note -> add(note, result));
     result.findings.sort(
         Comparator.comparing(AuditFinding::level).thenComparing(AuditFinding::place));
     return result;
@@ -111,9 +111,10 @@ public final class Regressions {
   }
 
   private void report(
-      Optional<Edit> edit, List<Loss> losses, List<AuditFinding> newDefects, Result result) {
+      Optional<Edit> edit, List<Loss> losses, List<AuditFinding> added, Result result) {
     Optional<AuditFinding> known =
-        newDefects.stream()
+        added.stream()
+            .filter(each -> each.level() != Level.NOTE)
             .filter(each -> losses.stream().anyMatch(loss -> reports(each, loss)))
             .findFirst();
     if (known.isPresent()) {
@@ -150,8 +151,32 @@ public final class Regressions {
     accepted.forEach(
         (reason, same) -> result.accepted.add(new Silences.Silenced(finding(edit, same), reason)));
     if (!open.isEmpty()) {
-      result.findings.add(finding(edit, open));
+      add(absorbingNotes(finding(edit, open), added, result), result);
     }
+  }
+
+  /** A new note that a regression cites has the same cause, and knows the better fix. */
+  private static AuditFinding absorbingNotes(
+      AuditFinding finding, List<AuditFinding> added, Result result) {
+    List<AuditFinding> cited =
+        added.stream()
+            .filter(each -> finding.level() != Level.NOTE && each.level() == Level.NOTE)
+            .filter(each -> finding.evidence().contains(each.asFact()))
+            .toList();
+    result.findings.removeAll(cited);
+    return cited.isEmpty()
+        ? finding
+        : finding
+            .because(cited.stream().flatMap(each -> each.evidence().stream()).toList())
+            .withFix(finding.fix().replace(UNDO, cited.get(0).fix()));
+  }
+
+  private void add(AuditFinding finding, Result result) {
+    acceptance
+        .reasonForNote(finding)
+        .ifPresentOrElse(
+            reason -> result.accepted.add(new Silences.Silenced(finding, reason)),
+            () -> result.findings.add(finding));
   }
 
   private static boolean isSameDefect(AuditFinding first, AuditFinding second) {
@@ -180,8 +205,8 @@ public final class Regressions {
             : ChangeChecks.REGRESSION.warning(
                 place,
                 messageOf(losses),
-                "undo the edit or adapt the monitoring to it; if it is intended, add the comment # skew ignore regression %s: REASON"
-                    .formatted(subject));
+                "%s; if the change is intended, add the comment # skew ignore regression %s: REASON"
+                    .formatted(UNDO, subject));
     return finding
         .affecting(alerts)
         .because(cause.stream().toList())

@@ -82,6 +82,10 @@ public record AuditFinding(
     return new AuditFinding(check, level, other, message, broken, alerts, evidence, fix, page);
   }
 
+  public AuditFinding withFix(String other) {
+    return new AuditFinding(check, level, place, message, broken, alerts, evidence, other, page);
+  }
+
   public AuditFinding asNote() {
     return new AuditFinding(check, Level.NOTE, place, message, broken, alerts, evidence, fix, page);
   }
@@ -124,5 +128,10 @@ public record AuditFinding(
   public AuditFinding startingWith(List<Fact> facts) {
     List<Fact> all = Stream.concat(facts.stream(), evidence.stream()).toList();
     return new AuditFinding(check, level, place, message, broken, alerts, all, fix, page);
+  }
+
+  /** The finding as evidence for something else. */
+  public Fact asFact() {
+    return place.says(message + " (" + check + ")");
   }
 }

@@ -70,6 +70,19 @@ class RegressionsTest {
   }
 
   @Test
+  void aNoteOnTheSameCauseBecomesPartOfTheRegression() {
+    Audit audit = ANY_TARGET.replacing("name: http", "name: metrics").since(ANY_TARGET);
+
+    assertThat(audit.newFindings())
+        .singleElement()
+        .satisfies(
+            finding -> {
+              assertThat(finding.place()).hasToString("shop.yaml:10");
+              assertThat(finding.fix()).startsWith("use the port metrics");
+            });
+  }
+
+  @Test
   void aRemovedAnnotationFails() {
     Team before =
         Clusters.keepingPods("pod_annotation_prometheus_io_scrape", "true")
