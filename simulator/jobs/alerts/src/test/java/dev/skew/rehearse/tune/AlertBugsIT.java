@@ -85,6 +85,18 @@ class AlertBugsIT {
   }
 
   @TestFactory
+  Stream<DynamicTest> rulesThatWorkOnlyByLuck() {
+    return verdicts(
+        "fragile-rules",
+        "pod-wrong-image,pod-crash-loop,one-pod-crash-loop,pod-crashing-image",
+        CATALOG_EVENTS,
+        """
+        BrokenPendingByOwner  | fails-to-evaluate | (second-kube-state-metrics) | created_by_name) (kube_pod_info)
+        BrokenStuckRestarting | missed            | 'for: 8m' keeps resetting   | max_over_time(
+        """);
+  }
+
+  @TestFactory
   Stream<DynamicTest> hosts() {
     return verdicts(OF_HOSTS, "host-oom-kill,host-oom-loop,host-disk-filling", "off", HOSTS);
   }

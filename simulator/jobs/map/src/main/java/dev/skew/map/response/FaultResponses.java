@@ -89,7 +89,7 @@ record FaultResponses(AimedFaults faults, RuleShape shape) {
                 .formatted(
                     Durations.format(faults.rule().rule().forMillis()),
                     faults.described(fault),
-                    Durations.format(fault.longestMillis())));
+                    Durations.format(fault.longestSilentMillis())));
       }
     }
     return Optional.empty();

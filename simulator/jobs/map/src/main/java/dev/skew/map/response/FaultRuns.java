@@ -130,28 +130,36 @@ record FaultRuns(
   }
 
   /**
-   * Whether the condition keeps turning false, so that no length of the fault would fire the alert.
-   * Its two longest periods must be alike, because those of a back-off grow at first.
+   * Whether the condition keeps turning false, so that no length of the fault would fire the alert
+   * reliably. One run is enough to show that rhythm. In others, a scrape can miss a reset by
+   * chance.
    */
   boolean keepsResetting() {
+    return !usuallyFires()
+        && runs.stream().filter(run -> rule.alarms(run).isEmpty()).anyMatch(this::resetsInRhythm);
+  }
+
+  /** The two longest periods must be alike, because the periods of a back-off grow at first. */
+  private boolean resetsInRhythm(TrialOutcome run) {
     long slack = 2 * rule.candidates().group().intervalMillis();
-    return !everFires()
-        && runs.stream()
-            .allMatch(
-                run -> {
-                  long longest = episodes(run).mapToLong(ConditionPeriod::millis).max().orElse(0);
-                  return episodes(run)
-                      .filter(
-                          each ->
-                              each.untilMillis() < end(run)
-                                  && each.millis() + slack >= longest
-                                  && longest > slack)
-                      .collect(
-                          Collectors.groupingBy(ConditionPeriod::labels, Collectors.counting()))
-                      .values()
-                      .stream()
-                      .anyMatch(count -> count > 1);
-                });
+    long longest = episodes(run).mapToLong(ConditionPeriod::millis).max().orElse(0);
+    return longest > slack
+        && episodes(run)
+            .filter(each -> each.untilMillis() < end(run) && each.millis() + slack >= longest)
+            .collect(Collectors.groupingBy(ConditionPeriod::labels, Collectors.counting()))
+            .values()
+            .stream()
+            .anyMatch(count -> count > 1);
+  }
+
+  /** The longest time for which the condition was true in the runs in which it did not fire. */
+  long longestSilentMillis() {
+    return runs.stream()
+        .filter(run -> rule.alarms(run).isEmpty())
+        .flatMap(this::episodes)
+        .mapToLong(ConditionPeriod::millis)
+        .max()
+        .orElse(0);
   }
 
   /** Whether the condition turned false in every run, although the fault had lasted this long. */

@@ -257,12 +257,14 @@ public final class RuleEvaluator {
     }
 
     private AlertBehavior measureAndShare(Rule.Alerting alert, ReplayedRules replayed) {
+      Candidates own = Objects.requireNonNull(candidatesByAlert.get(alert));
+      List<Rule> recordings = rules.recordingsReadBy(alert);
+      Optional<String> failure = replayed.failureOf(alert, recordings);
+      if (failure.isEmpty() && run.hasDuplicates()) {
+        failure = LatentDuplicates.errorOf(own, recordings, run);
+      }
       AlertBehavior behavior =
-          AlertBehavior.measure(
-              Objects.requireNonNull(candidatesByAlert.get(alert)),
-              replayed.transitionsOf(alert),
-              replayed.failureOf(alert, rules.recordingsReadBy(alert)),
-              run);
+          AlertBehavior.measure(own, replayed.transitionsOf(alert), failure, run);
       Optional.ofNullable(keys.get(alert)).ifPresent(key -> known.add(key, behavior));
       return behavior;
     }

@@ -13,6 +13,7 @@ import java.util.Map;
  *
  * @param setup evaluates rules on the series; later queries can read what those rules record
  * @param routedUntilMillis until when notifications are sent, which can be after the series end
+ * @param hasDuplicates whether the run's event is there to show errors from duplicate series
  */
 record RunSeries(
     RuleSetup setup,
@@ -20,13 +21,20 @@ record RunSeries(
     Map<String, Long> scrapeMillisByJob,
     Evidence evidence,
     long routedUntilMillis,
-    List<Silence> silences) {
+    List<Silence> silences,
+    boolean hasDuplicates) {
 
   /** Discards the output of rules, so that evaluating one cannot affect another. */
   RunSeries readOnly() {
     RuleSetup discarding = setup.with(setup.source(), (labels, at, value) -> {});
     return new RunSeries(
-        discarding, series, scrapeMillisByJob, evidence, routedUntilMillis, silences);
+        discarding,
+        series,
+        scrapeMillisByJob,
+        evidence,
+        routedUntilMillis,
+        silences,
+        hasDuplicates);
   }
 
   long startMillis() {

@@ -9,6 +9,7 @@ import dev.skew.rehearse.adopt.RuleView;
 import dev.skew.rehearse.monitor.Calibration;
 import dev.skew.rehearse.monitor.Packed;
 import dev.skew.rehearse.monitor.RunTelemetry;
+import dev.skew.rehearse.tune.CatalogEvent;
 import dev.skew.runs.job.RunCache;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -225,6 +226,9 @@ public final class TrialRunner {
     Map<String, Long> scrapes = shared.scrapeMillisByJob(trial.scenario());
     TimeRange range = new TimeRange(start, end - (isContinued ? trial.recoveryMillis() : 0));
     Episodes episodes = TrialOutcome.episodesOf(run.faultWindows(), trial.event(), start);
+    boolean hasDuplicates =
+        trial.event().flatMap(TuningTrial.Event::aimed).stream()
+            .anyMatch(each -> each.source().blame() == CatalogEvent.Blame.ERRORS);
     Function<RuleView, RunSeries> inputs =
         view -> {
           RuleSetup setup =
@@ -235,7 +239,8 @@ public final class TrialRunner {
               scrapes,
               new Evidence(setup.source(), range, episodes),
               end,
-              telemetry.silences());
+              telemetry.silences(),
+              hasDuplicates);
         };
 
     List<TrialOutcome.RuleSetResult> results = new ArrayList<>();

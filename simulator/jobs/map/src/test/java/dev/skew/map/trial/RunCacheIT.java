@@ -379,6 +379,7 @@ class RunCacheIT {
         scrapes,
         new Evidence(setup.source(), range, Episodes.NONE),
         range.toMillis(),
-        List.of());
+        List.of(),
+        /* hasDuplicates= */ false);
   }
 }
