@@ -16,6 +16,7 @@ import dev.skew.observe.pager.Routing;
 import dev.skew.observe.promql.Durations;
 import dev.skew.observe.promql.Expr;
 import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Alarm;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunDates;
@@ -173,6 +174,7 @@ public final class AlertAudit {
   public List<AlertDelivery> pages() {
     List<AlertDelivery> candidates =
         routed
+            .or(this::byDefaultRouting)
             .map(this::pagesAmong)
             .orElseGet(() -> deliveries.stream().filter(this::isMeantToPage).toList());
     Stream<AlertDelivery> signals =
@@ -186,6 +188,14 @@ public final class AlertAudit {
             .flatMap(routing -> Heartbeat.missedIn(monitoring, routing, nowNanos).stream())
             .map(AlertDelivery::immediate);
     return Stream.concat(signals, missedHeartbeats).toList();
+  }
+
+  /** Empty in a model in which an alert without a routing pages as soon as it fires. */
+  private Optional<Deliveries> byDefaultRouting() {
+    Scenario scenario = monitoring.scenario();
+    return ModelFeature.PAGED_WHEN_SENT.isIn(scenario.model())
+        ? Optional.of(monitoring.deliveries(config.routingOutsideDrill(scenario), nowNanos))
+        : Optional.empty();
   }
 
   /** The alerts that are meant to page or are routed to a pager, each with its first page. */

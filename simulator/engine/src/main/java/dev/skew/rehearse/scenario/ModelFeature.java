@@ -269,6 +269,9 @@ public enum ModelFeature {
   /** A silence is a command of the run, so reports, forks and recordings agree on it. */
   SILENCE_COMMANDS(Model.V7),
 
+  /** Under the default routing too, an outage is paged when the page is sent. */
+  PAGED_WHEN_SENT(Model.V7),
+
   /** A drill scores a fault that waits for a condition like any other. */
   WAITING_FAULTS_SCORED(Model.V7);
 

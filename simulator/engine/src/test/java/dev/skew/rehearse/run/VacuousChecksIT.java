@@ -92,7 +92,7 @@ class VacuousChecksIT {
           """
           'up{instance=~"pay.*"} == 1'  | alert: Down                                           | already active
           count_over_time(up[1h]) < 3   | alert: Down                                           | only before
-          count_over_time(up[1h]) < 3   | measure: alerts-paged, comparator: at-least, value: 1 | only before
+          count_over_time(up[1h]) < 4   | measure: alerts-paged, comparator: at-least, value: 1 | only before
           """)
   void aFiringThatTheFaultDidNotCauseMeetsNoExpectation(
       String rule, String expectation, String reason) throws Exception {

@@ -12,7 +12,6 @@ import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.DefaultRouting;
-import dev.skew.observe.pager.Reach;
 import dev.skew.observe.pager.Routing;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.runs.input.BadInputException;
@@ -108,8 +107,7 @@ public record TuneRequest(
   }
 
   private boolean requiresDetections() {
-    return gate().requirements().stream()
-        .anyMatch(each -> each.measure() != Requirement.Measure.FALSE_PAGES);
+    return gate().requirements().stream().anyMatch(each -> !each.measure().isRate());
   }
 
   /** Advice on the inputs, to be shown before the runs start. */
@@ -146,7 +144,7 @@ public record TuneRequest(
 
   /** A coverage map states the presumption in its report instead. */
   private boolean requiresPresumedPages() {
-    return gate().requirements().stream().anyMatch(each -> gate().reachFor(each) == Reach.PAGED)
+    return gate().requirements().stream().anyMatch(Requirement::countsOnlyPages)
         && routing.isEmpty()
         && target.model().routing().equals(Routing.usual())
         && !DefaultRouting.presumedAmong(alertsOfBothVersions()).isEmpty();

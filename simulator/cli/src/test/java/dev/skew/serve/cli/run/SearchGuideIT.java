@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("soak")
 class SearchGuideIT {
 
-  private static final String HEREDOC_START = "cat > packet-loss.yaml <<'END'\n";
+  private static final List<String> FILES = List.of("packet-loss.yaml", "loss.yml");
   private static final String RUN = "skew run packet-loss.yaml ";
 
   @TempDir private Path directory = Path.of("");
@@ -25,17 +26,23 @@ class SearchGuideIT {
   @Test
   void documentedFindingFailsUntilARuleDetectsIt() throws IOException {
     String guide = Files.readString(Checkout.path("docs/simulation/running.md"));
-    int begin = guide.indexOf(HEREDOC_START) + HEREDOC_START.length();
-    Path scenario = directory.resolve("packet-loss.yaml");
-    Files.writeString(scenario, guide.substring(begin, guide.indexOf("END\n", begin)));
+    for (String file : FILES) {
+      String start = "cat > %s <<'END'\n".formatted(file);
+      int begin = guide.indexOf(start) + start.length();
+      Files.writeString(
+          directory.resolve(file), guide.substring(begin, guide.indexOf("END\n", begin)));
+    }
     List<String> commands = guide.lines().filter(line -> line.startsWith(RUN)).toList();
 
-    assertThat(commands).extracting(line -> run(scenario, line)).containsExactly(1, 0);
+    assertThat(commands).extracting(line -> run(line)).containsExactly(1, 0);
   }
 
-  private static int run(Path scenario, String command) {
+  private int run(String command) {
     String arguments = command.replaceAll("^skew | +#.*", "");
-    String[] words = arguments.replace("packet-loss.yaml", scenario.toString()).split(" ");
+    String[] words =
+        Stream.of(arguments.split(" ", -1))
+            .map(word -> FILES.contains(word) ? directory.resolve(word).toString() : word)
+            .toArray(String[]::new);
 
     return new Terminal(new Simulation()).type(words).exitCode();
   }

@@ -41,14 +41,9 @@ record GroupGate(
       return List.of(requirement.notTested("no rule could be tested"));
     }
     Scores scores = gate.allowsAssumed() ? group.scores() : group.confirmed();
-    Score score =
-        switch (gate.reachFor(requirement)) {
-          case FIRED -> scores.fired();
-          case NOTIFIED -> scores.notified();
-          case PAGED -> scores.paged();
-        };
+    Score score = requirement.countsOnlyPages() ? scores.paged() : scores.notified();
     if (!requirement.isPerFault()) {
-      return List.of(overall(requirement, score));
+      return List.of(overall(requirement, score, scores.notified()));
     }
     return score.detections().entrySet().stream()
         .filter(each -> applies(each.getKey(), each.getValue()))
@@ -56,14 +51,14 @@ record GroupGate(
         .toList();
   }
 
-  /** If no rule fires, the rate of false pages is unknown, not zero. */
-  private static RequirementResult overall(Requirement requirement, Score score) {
+  /** If nobody is ever notified, the rate of false pages is unknown, not zero. */
+  private static RequirementResult overall(Requirement requirement, Score score, Score notified) {
     if (requirement.measure() == Requirement.Measure.PRECISION) {
       return requirement.result(
           "", score.precision().value(), ScoreText.percentage(score.precision()));
     }
     Interval rate = score.falseAlarmsPerWeek();
-    return score.isSilent() || !Double.isFinite(rate.high())
+    return notified.isSilent() || !Double.isFinite(rate.high())
         ? requirement.notTested("no data (no alert fired or was delivered)")
         : requirement.result("", rate.value(), ScoreText.rate(rate) + " per week");
   }

@@ -88,9 +88,10 @@ class TuningGateTest {
         Optional.empty());
   }
 
-  /** Its alerts fire as those of its first rule do, and reach nobody. */
-  private static GroupResult group(String name, RuleTuning... rules) {
-    Scores scores = new Scores(rules[0].score(), MISSES, MISSES);
+  /** Its alerts fire as those of its first rule do, and warn unless they meet an obstacle. */
+  private GroupResult group(String name, RuleTuning... rules) {
+    Score notified = obstacles.isEmpty() ? rules[0].score() : MISSES;
+    Scores scores = new Scores(rules[0].score(), notified, MISSES);
     Scores confirmed = rules[0].isAssumed() ? new Scores(MISSES, MISSES, MISSES) : scores;
     return new GroupResult(name, List.of(rules), scores, confirmed, List.of(), Optional.empty());
   }
@@ -140,15 +141,16 @@ class TuningGateTest {
 
     assertThat(
             results(
-                "recall>=1,page-recall>=1,precision>=0.5,precision>=0.6,false-pages<=3/week,false-pages<=2/week",
+                "recall>=1,page-recall>=1,precision>=0.4,precision>=0.5,false-alerts<=3/week,false-alerts<=2/week,false-pages<=0/week",
                 group))
         .containsExactly(
             "recall>=1 for crash: met []",
             "page-recall>=1 for crash: not-met []",
-            "precision>=0.5: met []",
-            "precision>=0.6: not-met []",
-            "false-pages<=3/week: met []",
-            "false-pages<=2/week: not-met []");
+            "precision>=0.4: met []",
+            "precision>=0.5: not-met []",
+            "false-alerts<=3/week: met []",
+            "false-alerts<=2/week: not-met []",
+            "false-pages<=0/week: met []");
   }
 
   @Test

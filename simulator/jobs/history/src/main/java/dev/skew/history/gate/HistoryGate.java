@@ -48,11 +48,7 @@ public record HistoryGate(HistoryStudy study, Gate gate) {
 
   private RequirementResult withFault(Requirement requirement, Overlay overlay) {
     List<Double> delays =
-        counted(
-            requirement,
-            overlay.secondsToFire(),
-            overlay.secondsToNotify(),
-            overlay.secondsToPage());
+        requirement.countsOnlyPages() ? overlay.secondsToPage() : overlay.secondsToNotify();
     RequirementResult result =
         requirement.evaluate(overlay.name(), Detection.of(delays, overlay.trials()));
     if (delays.size() == overlay.trials()) {
@@ -67,8 +63,8 @@ public record HistoryGate(HistoryStudy study, Gate gate) {
     if (!study.hasTestedRule()) {
       return List.of();
     }
-    Tally tally = counted(requirement, study.fired(), study.notified(), study.paged());
-    if (requirement.measure() == Requirement.Measure.FALSE_PAGES) {
+    Tally tally = requirement.countsOnlyPages() ? study.paged() : study.notified();
+    if (requirement.measure().isRate()) {
       return List.of(falsePages(requirement, tally));
     }
     if (tally.incidents() == 0) {
@@ -131,13 +127,5 @@ public record HistoryGate(HistoryStudy study, Gate gate) {
         known.subject(),
         "%s, counting %s".formatted(worst.measured(), undecided),
         List.of("review the episodes to decide"));
-  }
-
-  private <T> T counted(Requirement requirement, T fired, T notified, T paged) {
-    return switch (gate.reachFor(requirement)) {
-      case FIRED -> fired;
-      case NOTIFIED -> notified;
-      case PAGED -> paged;
-    };
   }
 }

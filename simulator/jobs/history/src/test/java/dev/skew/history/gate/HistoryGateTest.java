@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class HistoryGateTest {
   @Test
-  void withRoutingADelayIncludesTheWaitForTheNotification() throws Exception {
+  void underAnyRoutingADelayIncludesTheWaitForTheNotification() throws Exception {
     HistoryStudy study =
         Studies.study(
             Studies.rules(
@@ -27,6 +27,6 @@ class HistoryGateTest {
                 new HistoryGate(study, new Gate(List.of(delay), isRouted, false, false, true))
                     .evaluate(delay))
         .map(each -> each.measured() + " " + each.status())
-        .containsExactly("1:00 MET", "1:30 NOT_MET");
+        .containsExactly("1:30 NOT_MET", "1:30 NOT_MET");
   }
 }

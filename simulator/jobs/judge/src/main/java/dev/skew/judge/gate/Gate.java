@@ -1,13 +1,11 @@
 package dev.skew.judge.gate;
 
-import dev.skew.observe.pager.Reach;
 import java.util.List;
 
 /**
  * The requirements on a set of rules, and the terms on which they are checked.
  *
- * @param isRouted whether the user gave a routing configuration, so that notifications count
- *     instead of firing alerts
+ * @param isRouted whether the user gave a routing configuration, which can drop alerts
  * @param allowsUntested accept untested rules, provided that some rule was tested
  * @param allowsUndelivered accept alerts that the routing drops; they still detect nothing
  * @param allowsAssumed count the rules whose bindings are assumed; otherwise they are untested
@@ -27,15 +25,5 @@ public record Gate(
 
   public Gate {
     requirements = List.copyOf(requirements);
-  }
-
-  /** How far an alert must get to count for a requirement. False pages are always notifications. */
-  public Reach reachFor(Requirement requirement) {
-    if (requirement.measure() == Requirement.Measure.PAGE_RECALL) {
-      return Reach.PAGED;
-    }
-    return isRouted || requirement.measure() == Requirement.Measure.FALSE_PAGES
-        ? Reach.NOTIFIED
-        : Reach.FIRED;
   }
 }

@@ -35,6 +35,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
     P95_DELAY,
     P99_DELAY,
     FALSE_PAGES,
+    FALSE_ALERTS,
     COVERAGE,
     SILENT_HARM,
     NEW_GAPS;
@@ -44,8 +45,13 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
       return compareTo(COVERAGE) >= 0;
     }
 
+    /** Whether it is a rate of notifications without a fault. */
+    public boolean isRate() {
+      return this == FALSE_PAGES || this == FALSE_ALERTS;
+    }
+
     private double read(String text) {
-      if (this == FALSE_PAGES) {
+      if (isRate()) {
         OptionalDouble rate = WeeklyRate.parse(text);
         require(rate.isPresent(), "a rate such as 1/week", text);
         return rate.getAsDouble();
@@ -197,7 +203,12 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
   }
 
   public boolean isPerFault() {
-    return measure != Measure.PRECISION && measure != Measure.FALSE_PAGES;
+    return measure != Measure.PRECISION && !measure.isRate();
+  }
+
+  /** Whether only pages count. Otherwise every notification does, under any routing. */
+  public boolean countsOnlyPages() {
+    return measure == Measure.PAGE_RECALL || measure == Measure.FALSE_PAGES;
   }
 
   public RequirementResult evaluate(String fault, Detection detection) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.skew.judge.gate.Requirement.RequirementResult;
 import dev.skew.judge.gate.Requirement.Status;
 import dev.skew.judge.score.Detection;
-import dev.skew.observe.pager.Reach;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -103,13 +102,12 @@ class RequirementTest {
 
   @ParameterizedTest
   @CsvSource({
-    "recall>=1, false, FIRED",
-    "recall>=1, true, NOTIFIED",
-    "false-pages<=1/week, false, NOTIFIED",
-    "page-recall>=1, false, PAGED"
+    "recall>=1, false",
+    "false-alerts<=1/week, false",
+    "false-pages<=1/week, true",
+    "page-recall>=1, true"
   })
-  void withARoutingAnAlertMustReachSomeone(String text, boolean isRouted, Reach reach) {
-    assertThat(new Gate(List.of(), isRouted, false, false, false).reachFor(parse(text)))
-        .isEqualTo(reach);
+  void aMeasureOfPagesCountsNoWarning(String text, boolean countsOnlyPages) {
+    assertThat(parse(text).countsOnlyPages()).isEqualTo(countsOnlyPages);
   }
 }
