@@ -20,6 +20,7 @@ class DeletedRuleIT {
   private static final String REQUIRED =
       "coverage>=50%,coverage>=100%,silent-harm<=50%,page-recall>=1";
   private static final String FORBIDDEN_FAULT = "app-all-403-web";
+  private static final String LOSS = "app-backends-down-web";
   private static final String ERRORS = SmallSite.ERRORS.formatted(0.1, "1m");
   private static final String DOWN = "alert: Down, expr: up == 0, labels: {severity: critical}";
 
@@ -62,6 +63,15 @@ class DeletedRuleIT {
     assertThat(faults(report, "uncounted")).contains(FORBIDDEN_FAULT);
     assertThat(report.at("/map/summary").toString()).contains("Uncounted faults do damage");
     assertThat(faults(json(site.map(FORBIDDEN_FAULT)), "gap")).containsExactly(FORBIDDEN_FAULT);
+  }
+
+  @Test
+  void deletingTheLastUrgentRulePassesNoRequirement() throws IOException {
+    site.rules(DOWN.replace("critical", "major"));
+    JsonNode report = json(site.map(LOSS).require("coverage>=100%,page-recall>=1"));
+
+    assertThat(faults(report, "conditional")).containsExactly(LOSS);
+    assertThat(unmet(report)).contains("coverage>=100%", "page-recall>=1 for " + LOSS);
   }
 
   private JsonNode mapOf(List<String> rules) throws IOException {

@@ -132,7 +132,7 @@ class MapFindingsIT {
   }
 
   @Test
-  void aTeamsOwnSeveritiesCountAsPagesButWarningsDoNot() throws IOException {
+  void aTeamsOwnSeveritiesMayPageButWarningsDoNot() throws IOException {
     files.rules("own.yml", "alert: Down, labels: { severity: team-books }, " + DOWN);
     files.rules("warn.yml", "alert: Down, labels: { severity: warning }, " + DOWN);
 
@@ -143,8 +143,7 @@ class MapFindingsIT {
                 .faults("app-backends-down-payments")
                 .print()
                 .text())
-        .contains(
-            "The only failure that hurts users pages.", "all but minor alerts count as pages");
+        .contains("Confirm that Down goes to a pager", "all but minor alerts count as pages");
     assertThat(
             files
                 .tune("warn.yml")

@@ -39,6 +39,8 @@ public final class DefaultRouting {
   private static final String MINOR =
       anyOf(Stream.concat(PagingPolicy.WARNING.stream(), PagingPolicy.INFORMATIONAL.stream()));
 
+  private static final String NOT_MINOR = "'severity!~\"%s\"'".formatted(MINOR);
+
   private DefaultRouting() {}
 
   /** It is {@link Routing#usual} wherever that pages for the same alerts. */
@@ -46,8 +48,7 @@ public final class DefaultRouting {
     List<Rule.Alerting> presumed = presumedAmong(alerts);
     if (!presumed.isEmpty()) {
       return pagingOn(
-          "'severity!~\"%s\"', 'alertname!~\"%s\"'"
-              .formatted(MINOR, namesOfOthers(alerts, presumed)));
+          "%s, 'alertname!~\"%s\"'".formatted(NOT_MINOR, namesOfOthers(alerts, presumed)));
     }
     return alerts.stream().anyMatch(DefaultRouting::mayHaveUnusualUrgency)
         ? pagingOn("'severity=~\"%s\"'".formatted(URGENT))
@@ -57,6 +58,11 @@ public final class DefaultRouting {
   /** Adapts the default of a model or a drill to some alerts, unless it states what pages. */
   public static Routing adapt(Routing builtIn, List<Rule.Alerting> alerts) {
     return builtIn.equals(Routing.usual()) ? of(alerts) : builtIn;
+  }
+
+  /** Whether an alert pages under a routing only because Skew presumes that it does. */
+  public static boolean presumesPage(Routing routing, Rule.Alerting alert) {
+    return routing.text().contains(NOT_MINOR) && !presumedAmong(List.of(alert)).isEmpty();
   }
 
   /** The alerts that page although their severity is not known to be urgent. */

@@ -1,6 +1,7 @@
 package dev.skew.map.coverage;
 
 import dev.skew.observe.alert.Rule;
+import dev.skew.observe.pager.DefaultRouting;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.Adoption;
 import dev.skew.rehearse.tune.rule.RuleSet;
@@ -42,7 +43,12 @@ public record MappedRules(int setIndex, RuleSet ruleSet, List<Alert> alerts) {
       Rule.Alerting rule = ruleSet.alerts().get(index);
       boolean mayBeUnsent = ruleSet.routing().unsent().isUndecided(rule);
       RulePremises premises =
-          new RulePremises(name, adoption.of(rule), adoption.profile(), mayBeUnsent);
+          new RulePremises(
+              name,
+              adoption.of(rule),
+              adoption.profile(),
+              mayBeUnsent,
+              DefaultRouting.presumesPage(ruleSet.routing(), rule));
       alerts.add(new Alert(index, name, rule, assumed.contains(name), premises::of));
     }
     return new MappedRules(setIndex, ruleSet, List.copyOf(alerts));

@@ -13,6 +13,8 @@ public record Premise(Kind kind, String subject) {
     TARGET,
     /** Whether Prometheus loads a rule, and its alerts arrive at the routing. */
     DELIVERY,
+    /** Whether the alerts of a rule, whose severity Skew cannot rank, go to a pager. */
+    PAGER,
     /** Whether the metrics of a rule mean in production what they mean in the simulation. */
     METRICS
   }

@@ -12,9 +12,14 @@ import java.util.stream.Stream;
  *
  * @param name the unique name of the rule
  * @param mayBeUnsent whether the audit cannot tell that its alerts arrive
+ * @param isPagePresumed whether its alerts page only by presumption
  */
 record RulePremises(
-    String name, AdoptedAlert adopted, MonitoringProfile profile, boolean mayBeUnsent) {
+    String name,
+    AdoptedAlert adopted,
+    MonitoringProfile profile,
+    boolean mayBeUnsent,
+    boolean isPagePresumed) {
 
   /** The premises of an alert with the given labels. */
   List<Premise> of(Labels alert) {
@@ -23,7 +28,9 @@ record RulePremises(
             .map(each -> new Premise(Premise.Kind.TARGET, ScrapeFacts.nameOf(each)));
     Stream<Premise> delivery =
         mayBeUnsent ? Stream.of(new Premise(Premise.Kind.DELIVERY, name)) : Stream.empty();
-    return Stream.concat(targets, delivery).distinct().toList();
+    Stream<Premise> pager =
+        isPagePresumed ? Stream.of(new Premise(Premise.Kind.PAGER, name)) : Stream.empty();
+    return Stream.concat(targets, Stream.concat(delivery, pager)).distinct().toList();
   }
 
   /** A join can also need a target whose labels its alerts do not have. */

@@ -40,6 +40,7 @@ public final class ConditionText {
     return switch (premise.kind()) {
       case TARGET -> "Prometheus scrapes " + premise.subject();
       case DELIVERY -> premise.subject() + " is loaded and delivered";
+      case PAGER -> premise.subject() + " goes to a pager";
       case METRICS -> "the metrics of " + premise.subject() + " behave as Skew assumes";
     };
   }

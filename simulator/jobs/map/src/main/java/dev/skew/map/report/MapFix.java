@@ -243,6 +243,7 @@ public sealed interface MapFix {
                 "In a draft, answer with skew init --set %s.metrics=scraped, or none. Otherwise correct its source in the profile."
                     .formatted(subject());
             case DELIVERY -> "Run skew audit to see which files it lacks for that answer.";
+            case PAGER -> "Pass your Alertmanager configuration as --routing.";
             case METRICS ->
                 "Confirm its bindings in the profile, and read its verdict with --verbose.";
           };
