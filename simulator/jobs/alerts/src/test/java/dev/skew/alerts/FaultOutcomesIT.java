@@ -43,8 +43,8 @@ class FaultOutcomesIT {
     assertThat(answer.isMet()).isFalse();
     assertThat(answer.text())
         .contains(
-            "2 of 12 failures that hurt users page nobody.",
-            "13 planned faults: 2 gaps, 10 paged, 1 harmless.",
+            "2 of 10 failures that hurt users page nobody.",
+            "13 planned faults: 2 gaps, 8 paged, 1 harmless, 2 uncounted.",
             "host-reboot-loop-search does not page",
             "app-restart-loop-search does not page");
   }
