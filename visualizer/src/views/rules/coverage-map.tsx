@@ -39,7 +39,8 @@ export function CoverageMap(props: {
             <FindingMark finding="gap" text="gap" />: hurts users and does not always page
           </li>
           <li>
-            <FindingMark finding="conditional" text="conditional" />: depends on a setting, a target or a delivery that Skew only assumes
+            <FindingMark finding="conditional" text="conditional" />: depends on a setting, a target
+            or a delivery that Skew only assumes
           </li>
           <li>
             <FindingMark finding="unnoticed-risk" text="unnoticed" />: other damage that notifies

@@ -96,7 +96,7 @@ export function TuningOptions(props: { draft: Draft; change: (change: Partial<Dr
       <Checkbox
         size="xs"
         mt={6}
-        label="Allow assumed bindings"
+        label="Allow assumptions"
         checked={draft.allowAssumed}
         onChange={(event) => {
           change({ allowAssumed: event.currentTarget.checked });

@@ -75,7 +75,7 @@ class RecordedTrafficIT {
         .containsExactly("missed", "detects");
     assertThat(report.at("/map/untested")).hasToString("[\"Waiting\"]");
     assertThat(report.at("/required/0/status").asText()).isEqualTo("not-tested");
-    assertThat(report.at("/required/0").toString()).contains("pages only on assumed");
+    assertThat(report.at("/required/0").toString()).contains("pages only if the metrics of Errors");
     assertThat(report.get("summary").toString())
         .contains("Blind to a fault on the recorded traffic: Errors");
   }

@@ -180,13 +180,26 @@ public record WiringReport(Audit audit, List<RuleUnit> units, AlertRelabeling re
                 .formatted(Sentences.count(findings().size(), "finding")));
   }
 
-  /** The names of the alerts whose way from a known server is unknown. */
+  /** The names of the alerts that runs send, although the audit doubts that they arrive. */
   private List<String> undecided() {
     return audit.alerts().stream()
-        .filter(each -> !audit.servers().isEmpty() && each.isWired().isPossible())
-        .filter(each -> isUndecided(each) || relabeling.undecided().contains(each.alert().name()))
+        .filter(each -> isUnknown(each) || hasSuspectReceiver(each))
         .map(each -> each.alert().name())
         .toList();
+  }
+
+  private boolean isUnknown(AlertPath path) {
+    return !audit.servers().isEmpty()
+        && path.isWired().isPossible()
+        && (isUndecided(path) || relabeling.undecided().contains(path.alert().name()));
+  }
+
+  /** A routing that is right in itself can still lose an alert, as with a sample address. */
+  private boolean hasSuspectReceiver(AlertPath path) {
+    return path.delivered() == Answer.NO
+        && findings().stream()
+            .filter(each -> each.level() == Level.WARNING && !isOfRouting(each))
+            .anyMatch(each -> each.alerts().contains(path.alert()));
   }
 
   /** A run has the labels of the series, so a route that depends on them leaves no doubt. */
@@ -198,7 +211,7 @@ public record WiringReport(Audit audit, List<RuleUnit> units, AlertRelabeling re
 
   /** What a map assumes about the alerts whose way from a known server is unknown, if any. */
   public Optional<String> assumption() {
-    int undecided = undecided().size();
+    long undecided = audit.alerts().stream().filter(this::isUnknown).count();
     if (undecided == 0) {
       return Optional.empty();
     }

@@ -90,6 +90,17 @@ class MapOnAuditIT {
   }
 
   @Test
+  void aPageToASampleAddressIsConditional() throws IOException {
+    writeSite(PROMETHEUS);
+    Files.writeString(
+        root.resolve("alertmanager.yml"), ROUTING.replace("5f3a9c1e7b2d4a68", "YOUR_ROUTING_KEY"));
+    draft();
+
+    assertThat(map("app-backends-down-web").out())
+        .contains("1 conditional", "Confirm that TargetDown is loaded and delivered");
+  }
+
+  @Test
   void theLossOfAContainerLeavesTheExporterOfItsHostUp() throws IOException {
     writeSite(PROMETHEUS);
     draft("--set", "web:stock=required");

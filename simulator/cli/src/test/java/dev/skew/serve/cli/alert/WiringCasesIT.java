@@ -49,7 +49,7 @@ class WiringCasesIT {
         .contains("1 planned fault: 1 skipped", "the draft added ingress")
         .doesNotContain("not tested");
     assertThat(map("app-backends-down-web", "--verbose"))
-        .contains("The only failure that hurts users pages")
+        .contains("1 conditional", "Confirm that SiteDown is loaded and delivered")
         .containsPattern("detects +SiteDown");
   }
 
@@ -137,6 +137,7 @@ class WiringCasesIT {
         .contains("1 gap", "# skew pager: RECEIVER")
         .doesNotContain("AllInstancesDown");
     append("alertmanager.yml", "# skew pager: chat");
+    type("init", root.resolve("project").toString(), "--set", "web.metrics=scraped");
     assertThat(map("app-backends-down-web"))
         .contains("The only failure that hurts users pages")
         .doesNotContain("page nobody");

@@ -242,7 +242,8 @@ public sealed interface MapFix {
             case TARGET ->
                 "In a draft, answer with skew init --set %s.metrics=scraped, or none. Otherwise correct its source in the profile."
                     .formatted(subject());
-            case DELIVERY -> "Run skew audit to see which files it lacks for that answer.";
+            case DELIVERY ->
+                "Run skew audit, and add the files that it lacks, or fix or silence its finding.";
             case PAGER -> "Pass your Alertmanager configuration as --routing.";
             case METRICS ->
                 "Confirm its bindings in the profile, and read its verdict with --verbose.";
