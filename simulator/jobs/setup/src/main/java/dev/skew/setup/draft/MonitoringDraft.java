@@ -51,7 +51,7 @@ final class MonitoringDraft {
   /**
    * The nodes whose machines are outside the deployment, and no target of a node exporter's job.
    */
-  List<Node> withoutNodeExporter() {
+  private List<Node> withoutNodeExporter() {
     List<Scrape> exporters =
         stated.map(each -> each.ofJobs().get(ScrapeJob.NODE)).orElse(List.of());
     return matcher.nodes().all().stream()
@@ -211,13 +211,17 @@ final class MonitoringDraft {
     }
   }
 
-  /** The containers of a Compose project share one host, which the loss of a service leaves up. */
-  void shareHost(ProfileFile profile) {
+  /**
+   * Says which machines have a node exporter. Within one zone, the containers of a Compose project
+   * share a host, which the loss of a service leaves up.
+   */
+  void placeNodeExporters(ProfileFile profile, List<String> zones) {
     boolean isCompose =
         matcher.wiring().containers().stream().anyMatch(each -> each.network().isPresent());
-    if (isCompose && !isInCluster() && profile.isScraped(ScrapeJob.NODE)) {
+    if (isCompose && zones.size() <= 1 && !isInCluster() && profile.isScraped(ScrapeJob.NODE)) {
       profile.setJob(ScrapeJob.NODE, outlivingItsMachine());
     }
+    profile.dropMachines(withoutNodeExporter());
   }
 
   /** The simulated exporters of the system for which the inputs have no job. */

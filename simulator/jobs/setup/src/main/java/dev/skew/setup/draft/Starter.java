@@ -235,10 +235,7 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
     nameRoutesAndQueues(profile, nodes, scraped);
     monitoring.settleExporters(profile, adoption);
     new CorrectedMetrics(profile, nodes, adoption, notes).apply(corrections);
-    if (zones.size() <= 1) {
-      monitoring.shareHost(profile);
-    }
-    profile.dropMachines(monitoring.withoutNodeExporter());
+    monitoring.placeNodeExporters(profile, zones);
     Map<String, Object> places =
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
     DraftGraph graph = DraftGraph.of(order, nodes, corrections, inputs::relative);

@@ -26,10 +26,10 @@ public final class Weights {
   public static final int REQUIRED_OUTSIDE_SERVICE = 70;
   public static final int ASSUMED_JOB = 70;
   public static final int UNMATCHED_PROBE = 69;
+  public static final int ASSUMED_SHARES = 69;
   public static final int SKIPPED_FILE = 68;
   public static final int CONSUMER_IN_CYCLE = 66;
   public static final int CALL_FROM_START_ORDER = 65;
-  public static final int ASSUMED_SHARES = 62;
   public static final int ASSUMED_LOAD = 60;
   public static final int METRIC_MISSING_IN_PRODUCTION = 60;
   public static final int OTHER_CHART_VERSION = 60;
