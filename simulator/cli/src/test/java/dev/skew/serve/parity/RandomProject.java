@@ -19,7 +19,7 @@ record RandomProject(String job, String rules, boolean isLoaded, Receiver receiv
 
   enum Receiver {
     PAGER("pagerduty_configs: [{ routing_key: 0123456789abcdef0123456789abcdef }]"),
-    CHAT_AS_PAGER("slack_configs: [{ api_url: 'http://chat.invalid' }]"),
+    CHAT_AS_PAGER("slack_configs: [{ api_url: 'https://chat.shop.io/hooks/team' }]"),
     NOBODY("");
 
     private final String settings;
