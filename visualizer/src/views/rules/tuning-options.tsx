@@ -69,7 +69,7 @@ export function TuningOptions(props: { draft: Draft; change: (change: Partial<Dr
       <TextInput
         size="xs"
         label="Requirements"
-        placeholder="recall>=0.95,false-pages<=1/week"
+        placeholder="recall>=0.95,false-alerts<=1/week"
         value={draft.require}
         onChange={(event) => {
           change({ require: event.currentTarget.value });

@@ -161,7 +161,7 @@ public class TuneOptions {
       names = "--require",
       paramLabel = "LIST",
       description = {
-        "Requirements on the rules, such as recall>=0.95,p95-delay<=2m,false-pages<=1/week or, "
+        "Requirements on the rules, such as recall>=0.95,p95-delay<=2m,false-alerts<=1/week or, "
             + "for a coverage map, silent-harm<=5%%,new-gaps<=0.",
         "Exit 1 unless the rules meet them."
       })

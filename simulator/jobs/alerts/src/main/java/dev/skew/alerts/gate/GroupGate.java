@@ -43,7 +43,7 @@ record GroupGate(
     Scores scores = gate.allowsAssumed() ? group.scores() : group.confirmed();
     Score score = requirement.countsOnlyPages() ? scores.paged() : scores.notified();
     if (!requirement.isPerFault()) {
-      return List.of(overall(requirement, score, scores.notified()));
+      return List.of(overall(requirement, score));
     }
     return score.detections().entrySet().stream()
         .filter(each -> applies(each.getKey(), each.getValue()))
@@ -51,14 +51,14 @@ record GroupGate(
         .toList();
   }
 
-  /** If nobody is ever notified, the rate of false pages is unknown, not zero. */
-  private static RequirementResult overall(Requirement requirement, Score score, Score notified) {
+  /** If nobody is ever notified, the rate of false alerts is unknown, not zero. */
+  private static RequirementResult overall(Requirement requirement, Score score) {
     if (requirement.measure() == Requirement.Measure.PRECISION) {
       return requirement.result(
           "", score.precision().value(), ScoreText.percentage(score.precision()));
     }
     Interval rate = score.falseAlarmsPerWeek();
-    return notified.isSilent() || !Double.isFinite(rate.high())
+    return score.isSilent() || !Double.isFinite(rate.high())
         ? requirement.notTested("no data (no alert fired or was delivered)")
         : requirement.result("", rate.value(), ScoreText.rate(rate) + " per week");
   }

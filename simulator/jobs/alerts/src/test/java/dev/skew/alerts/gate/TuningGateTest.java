@@ -150,7 +150,7 @@ class TuningGateTest {
             "precision>=0.5: not-met []",
             "false-alerts<=3/week: met []",
             "false-alerts<=2/week: not-met []",
-            "false-pages<=0/week: met []");
+            "false-pages<=0/week: not-met []");
   }
 
   @Test

@@ -34,8 +34,9 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
     P50_DELAY,
     P95_DELAY,
     P99_DELAY,
-    FALSE_PAGES,
     FALSE_ALERTS,
+    /** The earlier name of {@link #FALSE_ALERTS}. */
+    FALSE_PAGES,
     COVERAGE,
     SILENT_HARM,
     NEW_GAPS;
@@ -208,7 +209,7 @@ public record Requirement(String text, Measure measure, boolean isUpper, double 
 
   /** Whether only pages count. Otherwise every notification does, under any routing. */
   public boolean countsOnlyPages() {
-    return measure == Measure.PAGE_RECALL || measure == Measure.FALSE_PAGES;
+    return measure == Measure.PAGE_RECALL;
   }
 
   public RequirementResult evaluate(String fault, Detection detection) {

@@ -104,7 +104,7 @@ class RequirementTest {
   @CsvSource({
     "recall>=1, false",
     "false-alerts<=1/week, false",
-    "false-pages<=1/week, true",
+    "false-pages<=1/week, false",
     "page-recall>=1, true"
   })
   void aMeasureOfPagesCountsNoWarning(String text, boolean countsOnlyPages) {
