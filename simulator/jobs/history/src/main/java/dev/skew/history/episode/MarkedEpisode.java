@@ -87,16 +87,23 @@ public record MarkedEpisode(
   public boolean isKeptBy(TimeRanges firing) {
     OptionalLong first = firstAlertMillis(firing);
     if (first.isEmpty() || !mark.isWanted()) {
-      return first.isPresent();
+      return first.isPresent() && first.getAsLong() <= latestAlertMillis();
     }
     boolean catchesAll =
         incidents.stream().allMatch(each -> firing.millisWithin(each.window()) > 0);
     return catchesAll && first.getAsLong() <= latestAlertMillis() && staysFiring(firing);
   }
 
-  /** An early warning must keep half of the time that it gave. */
+  /** Whether the team has yet to say if the days that it fired around its incidents were noise. */
+  boolean mayBeStanding() {
+    return mark == Mark.UNDECIDED
+        && !incidents.isEmpty()
+        && StandingAlerts.standsAround(episode, incidents);
+  }
+
+  /** What is or may be an early warning must keep half of the time that it gave. */
   private long latestAlertMillis() {
-    if (mark != Mark.EARLY_WARNING) {
+    if (mark != Mark.EARLY_WARNING && !mayBeStanding()) {
       return Long.MAX_VALUE;
     }
     TimeRange range = episode.range();

@@ -98,13 +98,25 @@ public final class Questions {
         result.rule(),
         GroupText.of(group, result, sign, backtest.unitOf(result.rule()))
             + GroupText.tier(withTier(Labels.EMPTY))
-            + GroupText.during(open.incidents()),
+            + GroupText.during(open.incidents())
+            + (open.isStanding() ? onlyOutside(open) : ""),
         Optional.of(open.guess()).filter(each -> each != Mark.UNDECIDED),
         times,
         pages,
         pagerTitles(new TimeRanges(times)),
         example(largest, marks.incidentsConcerning(largest)),
         answers);
+  }
+
+  /** A clause for alerts that stood around their incidents, whose peaks are not in question. */
+  private String onlyOutside(OpenGroup open) {
+    double peak =
+        open.group().episodes().stream()
+            .mapToDouble(each -> StandingAlerts.peakOutside(each, open.incidents()))
+            .max()
+            .orElseThrow();
+    return "; that peak counts as real, so answer for the days before and after, when it reached "
+        + backtest.unitOf(result.rule()).text(sign * peak + 0.0, 3);
   }
 
   /**

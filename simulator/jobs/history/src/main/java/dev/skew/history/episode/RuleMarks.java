@@ -103,20 +103,23 @@ public final class RuleMarks {
 
   /** The undecided and the guessed episodes. Each incident has its own group. */
   List<OpenGroup> openGroups() {
-    record Kind(Mark guess, List<Episode> incidents) {}
+    record Kind(Mark guess, List<Episode> incidents, boolean isStanding) {}
     Map<Kind, List<MarkedEpisode>> byKind =
         episodes.stream()
             .filter(each -> each.mark() == Mark.UNDECIDED || each.isGuess())
             .collect(
                 Collectors.groupingBy(
-                    each -> new Kind(each.mark(), each.incidents()),
+                    each -> new Kind(each.mark(), each.incidents(), each.mayBeStanding()),
                     LinkedHashMap::new,
                     Collectors.toList()));
     List<OpenGroup> open = new ArrayList<>();
     byKind.forEach(
         (kind, own) ->
             groupsOf(own)
-                .forEach(each -> open.add(new OpenGroup(each, kind.guess, kind.incidents))));
+                .forEach(
+                    each ->
+                        open.add(
+                            new OpenGroup(each, kind.guess, kind.incidents, kind.isStanding))));
     return open;
   }
 

@@ -5,6 +5,7 @@ import dev.skew.judge.evidence.Episode;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.observe.time.TimeRanges;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,11 +14,17 @@ import java.util.TreeMap;
 /**
  * Corrects the marks of an alert that fires nearly all the time. It overlaps every incident and
  * warns of none, so at most its part within an incident is real.
+ *
+ * <p>An alert that stands for days around an incident may be of the same kind, or a warning that
+ * nobody heeded. The team decides which.
  */
 public final class StandingAlerts {
 
   /** An alert that fires for more of the time cannot tell anyone of an incident. */
   public static final double ALWAYS_SHARE = 0.9;
+
+  /** A value that is steady for this long before an incident does not tell when that will come. */
+  private static final long STANDING_MILLIS = Duration.ofDays(1).toMillis();
 
   private StandingAlerts() {}
 
@@ -41,27 +48,70 @@ public final class StandingAlerts {
                 standing.contains(each.episode().series())
                         && each.source() != MarkedEpisode.Source.ANSWER
                     ? corrected(each, links.overlapping(each.episode()))
-                    : each)
+                    : separated(each, links.overlapping(each.episode())))
         .toList();
+  }
+
+  /** What the team calls noise is only the time outside the incidents that stand out in it. */
+  private static MarkedEpisode separated(MarkedEpisode marked, List<Episode> incidents) {
+    RuleEpisode episode = marked.episode();
+    if (incidents.isEmpty() || !standsAround(episode, incidents)) {
+      return marked;
+    }
+    if (marked.source() != MarkedEpisode.Source.ANSWER) {
+      return new MarkedEpisode(
+          episode,
+          Mark.UNDECIDED,
+          MarkedEpisode.Source.NONE,
+          standingOut(episode, incidents),
+          /* beganAsUsual= */ false);
+    }
+    return marked.mark() == Mark.NOISE
+        ? new MarkedEpisode(
+            episode,
+            Mark.REAL,
+            MarkedEpisode.Source.ANSWER,
+            standingOut(episode, incidents),
+            /* beganAsUsual= */ true)
+        : marked;
+  }
+
+  /** Whether an alert is steady long before an incident in which it peaks, and outlasts that. */
+  static boolean standsAround(RuleEpisode episode, List<Episode> incidents) {
+    return standingOut(episode, incidents).stream()
+        .anyMatch(
+            each ->
+                each.range().fromMillis() - episode.range().fromMillis() >= STANDING_MILLIS
+                    && !IncidentLinks.endsWith(episode.range(), each.range())
+                    && !worsensUntil(episode, each));
+  }
+
+  private static List<Episode> standingOut(RuleEpisode episode, List<Episode> incidents) {
+    double background = peakOutside(episode, incidents);
+    return incidents.stream()
+        .filter(each -> episode.shape().within(each.window()).peak() > background)
+        .toList();
+  }
+
+  static double peakOutside(RuleEpisode episode, List<Episode> incidents) {
+    TimeRanges listed = new TimeRanges(incidents.stream().map(Episode::window).toList());
+    return TimeRanges.of(episode.activeTime()).minus(listed).list().stream()
+        .mapToDouble(each -> episode.shape().within(each).peak())
+        .max()
+        .orElse(Double.POSITIVE_INFINITY);
   }
 
   private static MarkedEpisode corrected(MarkedEpisode marked, List<Episode> incidents) {
     RuleEpisode episode = marked.episode();
     TimeRanges listed = new TimeRanges(incidents.stream().map(Episode::window).toList());
     boolean isMostlyListed = 2 * listed.millisWithin(episode.range()) > episode.range().millis();
-    if (isMostlyListed || incidents.stream().anyMatch(each -> worsensUntil(episode, each))) {
+    if (isMostlyListed || incidents.stream().anyMatch(each -> warnsOf(episode, each))) {
       return marked;
     }
-    double background =
-        TimeRanges.of(episode.activeTime()).minus(listed).list().stream()
-            .mapToDouble(each -> episode.shape().within(each).peak())
-            .max()
-            .orElse(Double.POSITIVE_INFINITY);
+    List<Episode> standingOut = standingOut(episode, incidents);
     List<Episode> own =
         incidents.stream()
-            .filter(
-                each ->
-                    each.namesAlerts() || episode.shape().within(each.window()).peak() > background)
+            .filter(each -> each.namesAlerts() || standingOut.contains(each))
             .toList();
     if (own.isEmpty()) {
       return marked.mark().isWanted()
@@ -73,11 +123,16 @@ public final class StandingAlerts {
   }
 
   /** A long warning, as of a certificate, gets steadily worse and ends with its incident. */
+  private static boolean warnsOf(RuleEpisode episode, Episode incident) {
+    return IncidentLinks.endsWith(episode.range(), incident.range())
+        && worsensUntil(episode, incident);
+  }
+
   private static boolean worsensUntil(RuleEpisode episode, Episode incident) {
     long onset = episode.onsetMillis();
     long start = incident.range().fromMillis();
     long quarter = (start - onset) / 4;
-    if (quarter <= 0 || !IncidentLinks.endsWith(episode.range(), incident.range())) {
+    if (quarter <= 0) {
       return false;
     }
     double atFirst = episode.shape().within(new TimeRange(onset, onset + quarter)).peak();

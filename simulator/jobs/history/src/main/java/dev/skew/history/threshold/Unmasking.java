@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds the threshold for a rule that fires all the time, and so hides its own incidents. */
+/** Finds the threshold for a rule that fires for days on end, and so hides its own incidents. */
 final class Unmasking {
   private final RuleContext context;
   private final Optional<ValueScale> scale;
@@ -24,7 +24,10 @@ final class Unmasking {
     List<Episode> masked =
         context.marks().wanted().stream()
             .filter(MarkedEpisode::wasMasked)
-            .filter(each -> standing.contains(each.episode().series()))
+            .filter(
+                each ->
+                    each.source() == MarkedEpisode.Source.ANSWER
+                        || standing.contains(each.episode().series()))
             .flatMap(each -> each.incidents().stream())
             .distinct()
             .toList();

@@ -15,6 +15,7 @@ import dev.skew.runs.job.TestCaller;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.IntToDoubleFunction;
 
 /** Two weeks of a shop, with incidents that are scoped by job. */
@@ -75,16 +76,26 @@ final class ShopCase {
    * Answers the questions of a review: what overlaps an incident is real, and the rest is noise.
    */
   HistoryStudy study(RuleSet rules) {
+    return study(rules, ShopCase::markOf);
+  }
+
+  private HistoryStudy study(RuleSet rules, BiFunction<Question, HistoryStudy, Mark> team) {
     RoutedBacktest routed =
         new RoutedBacktest(Studies.backtest(rules, history.request(incidents)), rules);
     HistoryStudy first = Studies.of(rules, policy, new TestCaller()).withAdvice(routed);
     List<Answer> answers =
         first.questions().stream()
-            .flatMap(each -> each.answers().getOrDefault(markOf(each, first), List.of()).stream())
+            .flatMap(
+                each -> each.answers().getOrDefault(team.apply(each, first), List.of()).stream())
             .toList();
     return answers.isEmpty()
         ? first
         : Studies.of(rules, policy.withAnswers(answers), new TestCaller()).withAdvice(routed);
+  }
+
+  /** Gives one answer to every question, or none if that is undecided. */
+  RuleHistory answering(Mark mark, String expression, String duration) throws BadFileException {
+    return study(rules(expression, duration), (question, study) -> mark).rules().get(0);
   }
 
   private static Mark markOf(Question question, HistoryStudy study) {
