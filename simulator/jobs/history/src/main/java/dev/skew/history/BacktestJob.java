@@ -43,7 +43,12 @@ public final class BacktestJob {
     return new BacktestReport(
         backtest,
         rules.skipped(),
-        request.routing().map(routing -> BacktestDelivery.of(backtest, routing)));
+        request
+            .routing()
+            .map(
+                routing ->
+                    ServerRelabeling.addTo(routing, request.history().source(), context.observer()))
+            .map(routing -> BacktestDelivery.of(backtest, routing)));
   }
 
   private static RuleFile parse(

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.history.backtest.EvaluationSettings;
 import dev.skew.history.load.HistoryInputs;
 import dev.skew.history.load.HistoryRequest;
+import dev.skew.history.load.HistorySource;
 import dev.skew.kernel.text.BadFileException;
+import dev.skew.monitoring.api.HttpTransport;
+import dev.skew.monitoring.api.PrometheusClient;
+import dev.skew.monitoring.api.RemoteEndpoint;
+import dev.skew.monitoring.api.ScriptedServer;
 import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.observe.alert.RuleFile;
 import dev.skew.observe.pager.Routing;
@@ -18,6 +23,8 @@ import dev.skew.runs.job.TestCaller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -113,6 +120,82 @@ class BacktestJobTest {
     assertThat(Printer.plainText(printer -> report.print(printer, true)))
         .contains(receiver)
         .doesNotContain(other);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          alert_relabel_configs: [{target_label: team, replacement: db}]           | databases | false
+          alert_relabel_configs: [{source_labels: [job], regex: db, action: drop}] | drops it  | false
+          alert_relabel_configs: []                                                | everyone  | false
+          alertmanagers: [{alert_relabel_configs: [{action: drop}]}, {}]           | everyone  | true
+          """)
+  void notificationsFollowTheRelabelingOfTheServer(String alerting, String expected, boolean warns)
+      throws IOException, BadFileException {
+    RuleFile rules =
+        RuleFile.read(
+            "rules.yml",
+            "groups: [{name: g, rules: [{alert: Down, expr: up == 0, labels: {job: db}}]}]",
+            RuleFile.Dialect.DEFAULT);
+    Routing routing =
+        Routing.read(
+            "routing.yml",
+            """
+            route: {receiver: everyone, routes: [{receiver: databases, matchers: [team=db]}]}
+            receivers:
+              - {name: everyone, pagerduty_configs: [{routing_key: made-up}]}
+              - {name: databases, pagerduty_configs: [{routing_key: made-up}]}
+            """);
+    TestCaller caller = new TestCaller();
+    try (ScriptedServer server =
+        serverWith("alerting: {" + alerting + "}", caller.context().now())) {
+      BacktestRequest request =
+          new BacktestRequest(
+              dialect -> rules,
+              lastHourOf(server),
+              Optional.of(routing),
+              Optional.empty(),
+              Optional.empty());
+
+      BacktestReport report = BacktestJob.run(request, caller.context());
+
+      assertThat(Printer.plainText(printer -> report.print(printer, true))).contains(expected);
+      assertThat(caller.messages.toString().contains("cannot follow")).isEqualTo(warns);
+    }
+  }
+
+  private static ScriptedServer serverWith(String configuration, Instant now) throws IOException {
+    String values =
+        IntStream.rangeClosed(-120, 0)
+            .mapToObj(
+                minute ->
+                    "[%d,\"%d\"]"
+                        .formatted(now.getEpochSecond() + 60L * minute, minute < -30 ? 1 : 0))
+            .collect(Collectors.joining(","));
+    String samples =
+        ScriptedServer.EMPTY.replace(
+            "[]", "[{\"metric\":{\"__name__\":\"up\"},\"values\":[" + values + "]}]");
+    String status = "{\"status\":\"success\",\"data\":{\"yaml\":\"%s\"}}".formatted(configuration);
+    return new ScriptedServer(
+        exchange -> {
+          boolean isConfig = exchange.getRequestURI().getPath().endsWith("status/config");
+          ScriptedServer.reply(200, isConfig ? status : samples).handle(exchange);
+        });
+  }
+
+  private static HistoryRequest lastHourOf(ScriptedServer server) {
+    HttpTransport transport =
+        new HttpTransport(
+            new RemoteEndpoint("http://" + server.address()), Duration.ofMinutes(1), null);
+    return HistoryInputs.request(
+        new HistorySource.Server(new PrometheusClient(transport, 0, (millis, reason) -> {})),
+        Optional.of("1h"),
+        Optional.empty(),
+        List.of(),
+        false,
+        OptionStyle.FIELDS);
   }
 
   @Test

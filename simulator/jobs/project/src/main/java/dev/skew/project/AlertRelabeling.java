@@ -8,14 +8,11 @@ import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.scrape.Relabeling;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.pager.AlertSteps;
-import dev.skew.observe.relabel.RelabelConfig;
-import dev.skew.observe.telemetry.Labels;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * The {@code alert_relabel_configs} of the servers that load a team's rules.
@@ -32,7 +29,7 @@ public record AlertRelabeling(AlertSteps steps, List<String> undecided) {
             .filter(server -> wiring.units().stream().anyMatch(unit -> mayLoad(server, unit)))
             .toList();
     List<Optional<AlertSteps>> versions =
-        servers.stream().map(each -> stepsOf(each.alerting())).distinct().toList();
+        servers.stream().map(each -> each.alerting().steps()).distinct().toList();
     if (versions.size() == 1 && versions.get(0).isPresent()) {
       return new AlertRelabeling(versions.get(0).orElseThrow(), List.of());
     }
@@ -49,23 +46,6 @@ public record AlertRelabeling(AlertSteps steps, List<String> undecided) {
 
   private static boolean mayLoad(PrometheusServer server, RuleUnit unit) {
     return server.rules().loads(unit).filter(Conclusion::isPossible).isPresent();
-  }
-
-  /** Returns empty if a step cannot be read. */
-  private static Optional<AlertSteps> stepsOf(PrometheusServer.Alerting alerting) {
-    List<Relabeling.Step> stated = alerting.relabeling().steps();
-    List<RelabelConfig> read = stated.stream().flatMap(each -> each.config().stream()).toList();
-    if (read.size() < stated.size()) {
-      return Optional.empty();
-    }
-    Map<String, String> external = new TreeMap<>(alerting.externalLabels().known());
-    external.keySet().removeIf(name -> read.stream().noneMatch(each -> reads(each, name)));
-    return Optional.of(AlertSteps.of(Labels.of(external), read));
-  }
-
-  private static boolean reads(RelabelConfig step, String label) {
-    return step.sourceLabels().contains(label)
-        || (step.action() == RelabelConfig.Action.LABELMAP && step.regex().matches(label));
   }
 
   private static boolean changes(PrometheusServer server, Rule.Alerting rule) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.kernel.text.Problems;
-import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.api.PrometheusClient;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Conclusion;
@@ -168,17 +167,13 @@ public record RunningPrometheus(
 
   static Optional<ConfigFile> parse(String text, Origin origin) {
     Problems problems = new Problems(origin.source());
-    List<YamlValue> roots = YamlValue.readAll(text, RuleDocument.FILE, problems);
+    Optional<ConfigFile> file = ConfigFile.reported(text, origin, problems);
     if (problems.count() > 0) {
       throw new HistoryException(
           "%s: cannot read its rules or configuration: %s; audit its files instead"
               .formatted(origin, problems.inOrder().get(0).message()));
     }
-    return roots.stream()
-        .findFirst()
-        .map(
-            root ->
-                new ConfigFile(origin.source(), root, problems, line -> origin, Set.of(), false));
+    return file;
   }
 
   private static List<ScrapeConfig> jobs(List<JsonNode> active, Origin origin) {

@@ -12,8 +12,13 @@ import dev.skew.monitoring.rules.RuleLoading;
 import dev.skew.monitoring.scrape.Relabeling;
 import dev.skew.monitoring.scrape.ScrapeConfig;
 import dev.skew.monitoring.scrape.Target;
+import dev.skew.observe.pager.AlertSteps;
+import dev.skew.observe.relabel.RelabelConfig;
+import dev.skew.observe.telemetry.Labels;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * A Prometheus or a like program that evaluates rules, as its configuration or its API describes
@@ -63,6 +68,23 @@ public record PrometheusServer(
             labels.with(name, stated.lacks(name) ? externalLabels.value(name) : alert.value(name));
       }
       return relabeling.apply(externalLabels.isOpen() ? labels.opened() : labels);
+    }
+
+    /** The relabeling for a routing to apply; empty if a step cannot be read. */
+    public Optional<AlertSteps> steps() {
+      List<Relabeling.Step> stated = relabeling.steps();
+      List<RelabelConfig> read = stated.stream().flatMap(each -> each.config().stream()).toList();
+      if (read.size() < stated.size()) {
+        return Optional.empty();
+      }
+      Map<String, String> external = new TreeMap<>(externalLabels.known());
+      external.keySet().removeIf(name -> read.stream().noneMatch(each -> reads(each, name)));
+      return Optional.of(AlertSteps.of(Labels.of(external), read));
+    }
+
+    private static boolean reads(RelabelConfig step, String label) {
+      return step.sourceLabels().contains(label)
+          || (step.action() == RelabelConfig.Action.LABELMAP && step.regex().matches(label));
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.PartialLabels;
 import dev.skew.monitoring.evidence.Placeholders;
+import dev.skew.observe.alert.RuleDocument;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -184,5 +185,14 @@ public record ConfigFile(
   /** Whether any value inside it has a placeholder. */
   public boolean hasPlaceholders() {
     return descendants().anyMatch(each -> Placeholders.areIn(each.text()));
+  }
+
+  /** The first document of a text that a running server reports; empty if there is none. */
+  public static Optional<ConfigFile> reported(String text, Origin server, Problems problems) {
+    return YamlValue.readAll(text, RuleDocument.FILE, problems).stream()
+        .findFirst()
+        .map(
+            root ->
+                new ConfigFile(server.source(), root, problems, line -> server, Set.of(), false));
   }
 }
