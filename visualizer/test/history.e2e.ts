@@ -31,7 +31,7 @@ test("a threshold is dragged over uploaded history", async ({ open }) => {
   await evaluate.click();
 
   expect(await figures()).toMatch(/2 of 2.*detect 1m.*week 29 25 in all.*over budget/);
-  expect(await marks(/^False page/)).toBe(25);
+  expect(await marks(/^False notification/)).toBe(25);
   expect(await marks(/^Caught.*<b>paper<\/b> jam/)).toBe(1);
   const results = await page.getByRole("region", { name: "Results" }).innerText();
   expect(results).toContain("3 per week and rule. The later period starts at 2024-06-06");
@@ -42,7 +42,7 @@ test("a threshold is dragged over uploaded history", async ({ open }) => {
   await holdThresholdAtMiddle(chart);
   await expect.poll(figures).toMatch(/2 of 2.* 1 in all/);
   await page.mouse.up();
-  expect(await marks(/^False page/)).toBe(1);
+  expect(await marks(/^False notification/)).toBe(1);
 
   await chart.getByRole("slider", { name: "for" }).press("End");
   await chart.getByRole("slider", { name: "Threshold" }).press("End");

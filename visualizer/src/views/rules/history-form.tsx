@@ -122,7 +122,7 @@ function Settings(props: { history: HistoryDraft; onChange: (history: HistoryDra
         <TextInput label="To" placeholder={isUpload ? "last sample" : "now"} {...field("to")} />
         <TextInput
           label="Page budget"
-          title="The false pages that each rule may cause"
+          title="The false pages and false warnings that each rule may cause"
           placeholder="2/week"
           {...field("pageBudget")}
         />

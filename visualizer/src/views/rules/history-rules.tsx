@@ -28,7 +28,7 @@ export function HistoryRules(props: {
   return (
     <Panel title="Rules on history" flush>
       <p className={shared.none}>
-        {source}, {minute(from)} to {minute(to)} UTC. Budget of false pages:{" "}
+        {source}, {minute(from)} to {minute(to)} UTC. Budget of false notifications:{" "}
         {count(pageBudgetPerWeek)} per week and rule.{" "}
         {laterFrom === null
           ? "No later period was held back, so settings are measured on the data that chose them."

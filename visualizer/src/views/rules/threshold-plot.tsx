@@ -20,7 +20,7 @@ interface Layer {
   layout: PlotLayout;
 }
 
-/** The recorded values, with the incidents and false pages of a setting. */
+/** The recorded values, with the incidents and false notifications of a setting. */
 export function ThresholdPlot(props: {
   chart: Chart;
   setting: Setting;
@@ -136,7 +136,7 @@ function FalsePages({ chart, layout, outcome }: Layer & { outcome: Outcome }) {
       className={styles.page}
       d={`M${layout.bucketX(bucket + 0.5)} ${ROWS.pages}l4 8h-8z`}
     >
-      <title>{`False page near ${minute(chart.fromMillis + bucket * chart.bucketMillis)}`}</title>
+      <title>{`False notification near ${minute(chart.fromMillis + bucket * chart.bucketMillis)}`}</title>
     </path>
   ));
 }
@@ -168,7 +168,8 @@ function Legend({ chart, layout, outcome }: Layer & { outcome: Outcome }) {
         <span className={styles.missed}>✕ missed incident</span>
       )}
       <span className={styles.page}>
-        ▲ false page{outcome.pageBuckets.length < outcome.falsePages && " (not all are marked)"}
+        ▲ false notification
+        {outcome.pageBuckets.length < outcome.falsePages && " (not all are marked)"}
       </span>
       {hasThreshold(chart) && chart.current && <span>╌ current threshold</span>}
       <span>

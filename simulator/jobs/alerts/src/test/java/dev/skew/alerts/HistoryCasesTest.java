@@ -44,7 +44,7 @@ class HistoryCasesTest {
       delimiter = '|',
       textBlock =
 """
-MissesIncidents | missed            | 0 of 2 incidents, no false page; the value rose from about 45 to 600
+MissesIncidents | missed            | 0 of 2 incidents, no false notification; the value rose from about 45 to 600
 AlreadyFiring   | noisy             | 0 of 2 incidents, 12 false pages
 OneUnlisted     | noisy             | 2 of 2 incidents after 1m, 24 false pages (28 a week), 1 undecided episode
 OneLabel        | noisy             | its noise is on step="archive"
@@ -135,7 +135,7 @@ PlateWorn       | undecided         | ALERTS shows 24 firings of about 4m
     TuneCase.Printed printed = waiting(600).require("recall>=0.9,false-pages<=1/week").print();
 
     assertThat(printed.isMet()).isTrue();
-    assertThat(printed.text()).contains("2 of 2 incidents after 2m, no false page");
+    assertThat(printed.text()).contains("2 of 2 incidents after 2m, no false notification");
   }
 
   @Test

@@ -93,7 +93,7 @@ class HistoryStudyTest {
     incidents = INCIDENTS.stream().map(each -> each + " maintenance").toList();
 
     assertThat(study("x > 100", m -> isIncident(m) ? 900 : 20).whole().text())
-        .isEqualTo("no false page");
+        .isEqualTo("no false notification");
   }
 
   @Test
@@ -138,7 +138,9 @@ class HistoryStudyTest {
     assertThat(PromqlEngine.format(offered.rule().expression()))
         .startsWith("x > ")
         .contains("avg_over_time");
-    assertThat(offered.whole().text()).startsWith("2 of 2 incidents").endsWith("no false page");
+    assertThat(offered.whole().text())
+        .startsWith("2 of 2 incidents")
+        .endsWith("no false notification");
     assertThat(offered.caveats()).anyMatch(each -> each.contains("goes quiet"));
   }
 

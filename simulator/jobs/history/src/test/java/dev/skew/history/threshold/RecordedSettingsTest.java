@@ -67,7 +67,7 @@ class RecordedSettingsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"replace, 24 false pages (28 a week)", "drop, no false page"})
+  @CsvSource({"replace, 24 false pages (28 a week)", "drop, no false notification"})
   void notificationsFollowTheRelabelingOfAlerts(String action, String result)
       throws BadFileException {
     RelabelConfig step =

@@ -119,7 +119,7 @@ public record Tally(
     if (noisePages() > 0) {
       parts.add("%s (%s a week)".formatted(noiseText(), rateText(noisePages())));
     } else if (undecided.isEmpty()) {
-      parts.add("no false page");
+      parts.add("no false notification");
     }
     if (!undecided.isEmpty()) {
       parts.add(undecided);

@@ -84,7 +84,7 @@ class ScorecardTest {
     assertThat(tally)
         .isEqualTo(new Tally(1, List.of(new Tally.Catch(incident, 992 * MINUTE)), 0, 0, 1));
     assertThat(tally.medianSeconds()).isZero();
-    assertThat(tally.text()).isEqualTo("1 of 1 incident, 8m ahead, no false page");
+    assertThat(tally.text()).isEqualTo("1 of 1 incident, 8m ahead, no false notification");
   }
 
   @ParameterizedTest
@@ -106,7 +106,8 @@ class ScorecardTest {
             .whole();
 
     assertThat(tally.text())
-        .isEqualTo(caught + (pages == 0 ? ", no false page" : ", 1 false warning (1 a week)"));
+        .isEqualTo(
+            caught + (pages == 0 ? ", no false notification" : ", 1 false warning (1 a week)"));
   }
 
   @Test
