@@ -50,8 +50,12 @@ record IncidentLinks(List<Episode> listed, ScopeLabels scope) {
   }
 
   static boolean endsWith(TimeRange episode, TimeRange incident) {
-    return episode.toMillis()
-        <= incident.toMillis() + Math.max(AFTERMATH_MILLIS, incident.millis());
+    return episode.toMillis() <= aftermathOf(incident).toMillis();
+  }
+
+  static TimeRange aftermathOf(TimeRange incident) {
+    long end = incident.toMillis();
+    return new TimeRange(end, end + Math.max(AFTERMATH_MILLIS, incident.millis()));
   }
 
   private static boolean peaksIn(RuleEpisode episode, TimeRange window) {

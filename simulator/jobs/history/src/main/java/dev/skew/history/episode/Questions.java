@@ -112,7 +112,7 @@ public final class Questions {
   private String onlyOutside(OpenGroup open) {
     double peak =
         open.group().episodes().stream()
-            .mapToDouble(each -> StandingAlerts.peakOutside(each, open.incidents()))
+            .mapToDouble(each -> StandingAlerts.steadyPeak(each, open.incidents()))
             .max()
             .orElseThrow();
     return "; that peak counts as real, so answer for the days before and after, when it reached "

@@ -6,6 +6,7 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.time.TimeRange;
 import dev.skew.observe.time.TimeRanges;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -87,15 +88,28 @@ public final class StandingAlerts {
   }
 
   private static List<Episode> standingOut(RuleEpisode episode, List<Episode> incidents) {
-    double background = peakOutside(episode, incidents);
+    return peakingAbove(steadyPeak(episode, incidents), episode, incidents);
+  }
+
+  private static List<Episode> peakingAbove(
+      double level, RuleEpisode episode, List<Episode> incidents) {
     return incidents.stream()
-        .filter(each -> episode.shape().within(each.window()).peak() > background)
+        .filter(each -> episode.shape().within(each.window()).peak() > level)
         .toList();
   }
 
-  static double peakOutside(RuleEpisode episode, List<Episode> incidents) {
-    TimeRanges listed = new TimeRanges(incidents.stream().map(Episode::window).toList());
-    return TimeRanges.of(episode.activeTime()).minus(listed).list().stream()
+  /** The highest level apart from some incidents, and from the time that it takes to recover. */
+  static double steadyPeak(RuleEpisode episode, List<Episode> incidents) {
+    List<TimeRange> disturbed = new ArrayList<>();
+    for (Episode each : incidents) {
+      disturbed.add(each.window());
+      disturbed.add(IncidentLinks.aftermathOf(each.range()));
+    }
+    return peakOutside(new TimeRanges(disturbed), episode);
+  }
+
+  private static double peakOutside(TimeRanges times, RuleEpisode episode) {
+    return TimeRanges.of(episode.activeTime()).minus(times).list().stream()
         .mapToDouble(each -> episode.shape().within(each).peak())
         .max()
         .orElse(Double.POSITIVE_INFINITY);
@@ -108,11 +122,9 @@ public final class StandingAlerts {
     if (isMostlyListed || incidents.stream().anyMatch(each -> warnsOf(episode, each))) {
       return marked;
     }
-    List<Episode> standingOut = standingOut(episode, incidents);
+    List<Episode> peaking = peakingAbove(peakOutside(listed, episode), episode, incidents);
     List<Episode> own =
-        incidents.stream()
-            .filter(each -> each.namesAlerts() || standingOut.contains(each))
-            .toList();
+        incidents.stream().filter(each -> each.namesAlerts() || peaking.contains(each)).toList();
     if (own.isEmpty()) {
       return marked.mark().isWanted()
           ? MarkedEpisode.of(episode, Mark.UNDECIDED, MarkedEpisode.Source.NONE)

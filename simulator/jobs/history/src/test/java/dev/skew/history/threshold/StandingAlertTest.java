@@ -43,6 +43,14 @@ class StandingAlertTest {
                 assertThat(each.description()).endsWith("before and after, when it reached 30"));
   }
 
+  @Test
+  void theRecoveryFromTheIncidentIsNoPartOfTheSteadyLevel() throws BadFileException {
+    RuleHistory rule =
+        standing(m -> 30, at(12, 0)).answering(Mark.UNDECIDED, "max_over_time(x[2h]) > 10", "5m");
+
+    assertThat(rule.questions().get(0).description()).endsWith("when it reached 30");
+  }
+
   @ParameterizedTest
   @CsvSource({"EARLY_WARNING", "REAL"})
   void daysThatTheTeamWantsAreKept(Mark answer) throws BadFileException {
