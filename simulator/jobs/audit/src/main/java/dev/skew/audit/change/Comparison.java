@@ -184,6 +184,7 @@ final class Comparison {
     return Stream.of(
             new ScrapeLosses(this, passages).all().stream(),
             passages.stream().flatMap(each -> new AlertLosses(each).find().stream()),
+            new RoleLosses(this).all().stream(),
             new RemovedRules(this).all().stream())
         .flatMap(each -> each)
         .toList();

@@ -9,6 +9,7 @@ import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.scrape.ExporterCatalog;
 import dev.skew.monitoring.scrape.KnownExporter;
 import dev.skew.monitoring.scrape.TargetPrograms;
+import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +52,8 @@ final class ExportedMetrics {
   }
 
   /** Returns empty if one of the targets may have the metric. */
-  Optional<Presence> check(String metric, Sources best) {
+  Optional<Presence> check(VectorSelector selector, Sources best) {
+    String metric = selector.metric();
     // The kubelet is named like cAdvisor, but serves the metrics of containers at another path.
     List<Scrape> serving =
         best.scrapes().stream()
@@ -70,6 +72,8 @@ final class ExportedMetrics {
             supply ->
                 withoutName(supply)
                     .or(() -> withoutCollector(supply))
+                    .or(() -> withoutSystemBus(supply))
+                    .or(() -> withoutValue(supply, selector))
                     .filter(any -> supply.additions().isEmpty() || !isDefinedByTeam(supply)));
   }
 
@@ -197,6 +201,41 @@ final class ExportedMetrics {
         .filter(any -> server.otherSources().isEmpty())
         .filter(any -> supply.additions().filter(ExporterCatalog.Additions::areUsual).isEmpty())
         .map(collector -> uncollected(supply, collector));
+  }
+
+  private Optional<Presence> withoutSystemBus(Supply supply) {
+    if (!supply.metric.startsWith("node_systemd_")
+        || !server.otherSources().isEmpty()
+        || !supply.all.stream().allMatch(Installation::lacksSystemBus)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Presence.missing(
+            new Presence.Gap(
+                Presence.Cause.DROPPED_METRIC,
+                Level.WARNING,
+                "the collector systemd of node_exporter cannot reach systemd from its container",
+                "mount /var/run/dbus/system_bus_socket at the same path"),
+            supply.all.stream()
+                .map(each -> each.origin().says("mounts no socket of D-Bus"))
+                .toList()));
+  }
+
+  /** A target, relabeling or another source can give the series any value. */
+  private Optional<Presence> withoutValue(Supply supply, VectorSelector selector) {
+    ExportedLabels labels = new ExportedLabels(supply.catalog, supply.all);
+    return selector.matchers().stream()
+        .filter(any -> server.otherSources().isEmpty())
+        .filter(
+            matcher ->
+                supply.sources.scrapes().stream().noneMatch(each -> maySet(matcher.name(), each)))
+        .flatMap(matcher -> labels.check(supply.metric, matcher).stream())
+        .findFirst();
+  }
+
+  private static boolean maySet(String label, Scrape scrape) {
+    return scrape.job().metricRelabeling().mayWrite(label)
+        || scrape.target().labels().names().contains(label);
   }
 
   private static boolean isOff(ExporterCatalog.Collector collector, Installation installation) {

@@ -7,6 +7,7 @@ import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.Manifest;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.scrape.ExporterCatalog;
+import dev.skew.monitoring.scrape.HostedPrograms;
 import dev.skew.monitoring.scrape.KnownExporter;
 import dev.skew.monitoring.scrape.Target;
 import java.util.ArrayList;
@@ -57,6 +58,9 @@ final class Installations {
               .filter(each -> KnownExporter.in(each).equals(Optional.of(catalog.exporter())))
               .toList();
     }
+    if (containers.isEmpty() && target.workload().isEmpty()) {
+      containers = HostedPrograms.running(catalog.exporter(), wiring.deployment());
+    }
     if (!containers.isEmpty()) {
       return containers.stream().map(each -> of(each, catalog)).toList();
     }
@@ -76,7 +80,8 @@ final class Installations {
         container.origin(),
         !isStock,
         container.taggedVersion().filter(any -> isStock && !mayBePatched),
-        Optional.of(settingsOf(container)).filter(any -> isStock && hasKnownSettings(container)));
+        Optional.of(settingsOf(container)).filter(any -> isStock && hasKnownSettings(container)),
+        Optional.of(container));
   }
 
   private static List<String> settingsOf(Container container) {
@@ -154,7 +159,8 @@ final class Installations {
         scope.originAt(enables ? ENABLED : DISABLED),
         /* isFork= */ false,
         Optional.empty(),
-        Optional.of(flags).filter(all -> all.stream().allMatch(flag -> flag.matches("[a-z_.-]+"))));
+        Optional.of(flags).filter(all -> all.stream().allMatch(flag -> flag.matches("[a-z_.-]+"))),
+        Optional.empty());
   }
 
   /** An item is a name, or a map from a name to its options. */

@@ -3,6 +3,7 @@ package dev.skew.audit.trace;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Conclusion;
 import dev.skew.monitoring.evidence.Doubt;
+import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.source.DefaultBuckets;
@@ -125,6 +126,10 @@ public final class Ruler {
     }
     if (metric.startsWith("ALERTS")) {
       return Presence.CERTAIN;
+    }
+    // A placeholder can stand for a part of the name, or for matchers.
+    if (Placeholders.areIn(metric)) {
+      return Presence.of(Conclusion.unknown(Doubt.TEMPLATED_VALUE));
     }
     return metric.contains(":")
         ? series.findUnrecorded(selector, missingRecords.explain(metric))

@@ -124,16 +124,17 @@ public final class ScrapedSeries implements SeriesLookup {
             .or(() -> withoutDroppedLabel(selector, best))
             .or(() -> stateMetrics.check(selector.metric(), best.scrapes()))
             .or(() -> stock.checkAllowlist(selector))
-            .or(() -> unknownToExporter(selector.metric(), best))
+            .or(() -> unknownToExporter(selector, best))
             .or(() -> own.check(selector.metric(), best))
             .orElse(presence)
         : presence;
   }
 
-  private Optional<Presence> unknownToExporter(String metric, Sources best) {
+  private Optional<Presence> unknownToExporter(VectorSelector selector, Sources best) {
+    String metric = selector.metric();
     return metric.contains(":")
         ? Optional.empty()
-        : exported.check(metric, best).filter(any -> !own.borrowsName(metric));
+        : exported.check(selector, best).filter(any -> !own.borrowsName(metric));
   }
 
   /** A chart can record the metric, and some programs put a colon after their own name. */

@@ -187,7 +187,9 @@ public record RulePatterns(
 
   /** The answer that the tasks of Ansible give, if they do. */
   public Optional<Conclusion> byDestination(String id) {
-    return container.isPresent() ? Optional.empty() : new InstalledRules(config, tasks).loads(id);
+    return container.filter(each -> !each.isOfAnsible()).isPresent()
+        ? Optional.empty()
+        : new InstalledRules(config, container, tasks).loads(id);
   }
 
   private Conclusion byPathOrName(String id) {

@@ -106,7 +106,10 @@ final class ServerFiles {
     if (ids.isEmpty() && !isKnown(pattern)) {
       Predicate<String> fits = FileNames.glob(FileNames.lastTwo(resolve(pattern)));
       List<String> fitting =
-          sources.keySet().stream().filter(id -> fits.test(FileNames.lastTwo(id))).toList();
+          sources.keySet().stream()
+              .filter(id -> fits.test(FileNames.lastTwo(id)))
+              .filter(id -> !FileNames.last(id).startsWith("."))
+              .toList();
       ids =
           FileNames.nearest(config.origin().source(), fitting, id -> sources.getOrDefault(id, id));
     }
@@ -144,7 +147,7 @@ final class ServerFiles {
     Repository repository = deployment.repository();
     List<ConfigFile> documents =
         repository.files().containsKey(id)
-            ? repository.parse(id)
+            ? tasks().parse(id)
             : repository.documents().stream().filter(each -> each.id().equals(id)).toList();
     return FileNames.nearest(config.origin().source(), documents, each -> each.origin().source())
         .stream()

@@ -52,6 +52,11 @@ final class ComposeContainers {
     return containers;
   }
 
+  /** A service that belongs to no project. */
+  Container alone(String name, ConfigFile service) {
+    return container(List.of(new Definition(name, service, service)));
+  }
+
   private List<Definition> definitions() {
     ExtendedServices extended = new ExtendedServices(repository);
     List<Definition> all = new ArrayList<>();
@@ -197,7 +202,7 @@ final class ComposeContainers {
             Stream.of("external", "name", "attachable")
                 .anyMatch(key -> each.compose.has("networks", name, key));
       }
-      isShared |= each.compose.has("include");
+      isShared |= each.compose.has("include") || each.service.has(AnsibleContainers.MARK);
       isShared |=
           each.service.has("extra_hosts")
               && !each.service

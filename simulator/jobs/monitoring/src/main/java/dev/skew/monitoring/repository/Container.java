@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A service of a Compose file, or a container of a workload.
+ * A service of a Compose file, a container that Ansible starts, or a container of a workload.
  *
  * @param image if it is built from the repository, the Prometheus or Alertmanager that it extends,
  *     or else empty
@@ -144,6 +144,16 @@ public record Container(
   /** Whether its image is one of the Prometheus project. */
   public boolean isOfficial() {
     return image.matches("(.*/)?(prom|prometheus)/[^/]+");
+  }
+
+  /** Whether a task of Ansible starts it, or a unit of systemd that a task installs. */
+  public boolean isOfAnsible() {
+    return hasSetting(AnsibleContainers.MARK);
+  }
+
+  /** Whether a variable of Ansible stands for flags that the files do not decide. */
+  public boolean hasUnknownFlags() {
+    return isOfAnsible() && arguments.stream().anyMatch(word -> word.matches("(__|[$@]).*"));
   }
 
   public boolean hasSetting(String key) {

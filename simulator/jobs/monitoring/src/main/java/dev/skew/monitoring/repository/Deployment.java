@@ -25,8 +25,12 @@ public record Deployment(
 
   public static Deployment of(Repository repository) {
     Overlays overlays = new Overlays(repository);
-    List<Container> containers = repository.readContainers(overlays);
-    Set<String> interpreted = interpretedFiles(repository, containers);
+    AnsibleTasks tasks = new AnsibleTasks(repository);
+    List<Container> declared = repository.readContainers(overlays);
+    Set<String> interpreted = interpretedFiles(repository, declared);
+    List<Container> containers =
+        Stream.concat(declared.stream(), new AnsibleContainers(repository, tasks).all().stream())
+            .toList();
     return new Deployment(
         repository,
         overlays,
@@ -35,7 +39,7 @@ public record Deployment(
         ScriptCommand.in(repository),
         new References(repository, interpreted),
         scripts(repository, interpreted),
-        new AnsibleTasks(repository));
+        tasks);
   }
 
   private static References scripts(Repository repository, Set<String> interpreted) {

@@ -48,6 +48,13 @@ record ParsedText(List<ConfigFile> documents, Optional<UnreadFile> failure) {
     return language.isEvidentIn(text) ? masked.unrendered() : masked;
   }
 
+  /** Parses a file whose expressions stand inside its values, as those of tasks do. */
+  static List<ConfigFile> verbatim(RepositoryFile file) {
+    String name = file.name();
+    MaskedText text = MaskedText.unchanged(file.text().orElse(""));
+    return parse(name, text, Set.of(), line -> Origin.stated(name, line)).documents;
+  }
+
   /** Only the rendered text could show that a template is invalid. */
   private ParsedText unrendered() {
     return new ParsedText(

@@ -24,6 +24,7 @@ final class RepositoryReader {
   private final List<UnreadFile> unread = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
   private final AnsibleRoles roles = new AnsibleRoles();
+  private final AnsibleVariables variables = new AnsibleVariables(files.values());
   private long characters;
   private int nesting;
 
@@ -91,8 +92,9 @@ final class RepositoryReader {
   private void addFile(Text text) {
     String name = text.file.name();
     boolean hasRoleVariables = AnsibleRoles.hasVariables(text.content);
+    String content = variables.fillTemplate(text.content, name);
     for (ConfigFile document :
-        parse(name, text.content, text.subjects, line -> Origin.stated(name, line))) {
+        parse(name, content, text.subjects, line -> Origin.stated(name, line))) {
       add(document);
       documents.addAll(AnsibleRoles.wholeFilesIn(document));
       if (hasRoleVariables) {

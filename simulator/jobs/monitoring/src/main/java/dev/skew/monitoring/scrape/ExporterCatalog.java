@@ -25,6 +25,7 @@ public record ExporterCatalog(
     Optional<Additions> additions,
     List<String> absent,
     List<Collector> collectors,
+    List<FixedLabel> fixedLabels,
     SortedMap<String, Lifetime> metrics) {
   private static final List<ExporterCatalog> ALL =
       BundledYaml.beside(ExporterCatalog.class, "exporter-metrics.yaml")
@@ -45,6 +46,9 @@ public record ExporterCatalog(
 
   /** The way in which a team gives the exporter metrics of its own. */
   public record Additions(String title, String flag, Pattern setting, boolean areUsual) {}
+
+  /** A label of a metric that has only some values. */
+  public record FixedLabel(String metric, String name, List<String> values) {}
 
   /** A part of the exporter that a flag turns on or off. */
   public record Collector(String name, String flag, Pattern metrics, boolean isOptional) {
@@ -78,7 +82,13 @@ public record ExporterCatalog(
         Optional.ofNullable(entry.at("additions")).map(ExporterCatalog::readAdditions),
         BundledYaml.texts(entry, "absent"),
         entry.itemsAt("collectors").stream().map(each -> readCollector(each, flag)).toList(),
+        entry.itemsAt("labels").stream().map(ExporterCatalog::readLabel).toList(),
         Collections.unmodifiableSortedMap(metrics));
+  }
+
+  private static FixedLabel readLabel(YamlValue entry) {
+    return new FixedLabel(
+        entry.textAt("metric"), entry.textAt("name"), BundledYaml.texts(entry, "values"));
   }
 
   private static Additions readAdditions(YamlValue entry) {
@@ -115,6 +125,14 @@ public record ExporterCatalog(
 
   public Optional<Collector> collectorOf(String metric) {
     return collectors.stream().filter(each -> each.metrics.matcher(metric).matches()).findFirst();
+  }
+
+  /** All values that a label of a metric can have; none if they are not fixed. */
+  public List<String> valuesOf(String metric, String label) {
+    return fixedLabels.stream()
+        .filter(each -> each.metric.equals(metric) && each.name.equals(label))
+        .flatMap(each -> each.values.stream())
+        .toList();
   }
 
   /** The rule linter reports the removal of the metrics that it knows. */

@@ -149,6 +149,7 @@ public final class ScrapeConfigReader {
               (own.isOpen() ? labels.opened() : labels).with(Target.ADDRESS, text),
               relabeling,
               address.origin())
+          .map(each -> relabeling.mayWrite(Target.ADDRESS) ? each : each.withPortOf(address.text()))
           .map(each -> own.isOpen() ? each.withAnyFurtherLabels() : each)
           .ifPresent(targets::add);
     }

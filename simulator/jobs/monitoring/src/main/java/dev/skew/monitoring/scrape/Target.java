@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param probedUrl what a prober at the address is asked to test; it can hold credentials
  * @param workload the Service or the workload of the repository that discovery finds
  * @param presumedNames if the repository lacks that object, the names by which a monitor selects it
+ * @param port empty if it is not known; a template can state it although its host is not known
  */
 public record Target(
     PartialLabels labels,
@@ -22,7 +23,25 @@ public record Target(
     Optional<String> probedUrl,
     Optional<Manifest> workload,
     Origin origin,
-    List<String> presumedNames) {
+    List<String> presumedNames,
+    String port) {
+
+  public Target(
+      PartialLabels labels,
+      Optional<Address> address,
+      Optional<String> probedUrl,
+      Optional<Manifest> workload,
+      Origin origin,
+      List<String> presumedNames) {
+    this(
+        labels,
+        address,
+        probedUrl,
+        workload,
+        origin,
+        presumedNames,
+        address.map(Address::port).orElse(""));
+  }
 
   public Target(
       PartialLabels labels,
@@ -70,7 +89,15 @@ public record Target(
   }
 
   Target withAnyFurtherLabels() {
-    return new Target(labels.opened(), address, probedUrl, workload, origin);
+    return new Target(labels.opened(), address, probedUrl, workload, origin, presumedNames, port);
+  }
+
+  /** Takes the port from an address as it is written, if that ends with one. */
+  Target withPortOf(String written) {
+    String last = written.substring(written.lastIndexOf(':') + 1);
+    return written.contains(":") && last.matches("\\d+")
+        ? new Target(labels, address, probedUrl, workload, origin, presumedNames, last)
+        : this;
   }
 
   public Target ofWorkload(Manifest object) {

@@ -12,6 +12,7 @@
 #   absent      names of known-metrics.txt that only such an addition provides
 #   flag        the beginning of the flags that turn its collectors on and off
 #   collectors  each with its metrics; an optional one is off by default
+#   labels      the labels whose values are fixed in the source
 #   metrics     the names, with the first release that has them and the first that no longer does
 
 - exporter: node_exporter # prometheus/node_exporter
@@ -34,6 +35,8 @@
     - { name: netstat, metrics: 'node_netstat_.*' }
     - { name: filefd, metrics: 'node_filefd_.*' }
     - { name: pressure, metrics: 'node_pressure_.*' }
+    - { name: mdadm, metrics: 'node_md_(disks|disks_required|state|blocks|blocks_synced)' }
+    - { name: zfs, metrics: 'node_zfs_(arc_.*|zpool_(state|dataset_.*))' }
     - { name: systemd, metrics: 'node_systemd_.*', optional: true }
     - { name: processes, metrics: 'node_processes_.*', optional: true }
     - { name: ntp, metrics: 'node_ntp_.*', optional: true }
@@ -48,6 +51,10 @@
     - { name: interrupts, metrics: 'node_interrupts_total', optional: true }
     - { name: tcpstat, metrics: 'node_tcp_connection_states', optional: true }
     - { name: meminfo_numa, metrics: 'node_memory_numa_.*', optional: true }
+  labels:
+    - { metric: node_md_disks, name: state, values: [active, failed, spare] }
+    - { metric: node_systemd_unit_state, name: state, values: [activating, active, deactivating, failed, inactive] }
+    - { metric: node_zfs_zpool_state, name: state, values: [degraded, faulted, offline, online, removed, suspended, unavail] }
   metrics:
     - names: [
         node_cpu_context_switches_total, node_cpu_flags, node_cpu_frequency_avg_hertz, node_cpu_frequency_max_hertz,

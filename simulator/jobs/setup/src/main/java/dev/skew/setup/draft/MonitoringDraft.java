@@ -217,7 +217,8 @@ final class MonitoringDraft {
    */
   void placeNodeExporters(ProfileFile profile, List<String> zones) {
     boolean isCompose =
-        matcher.wiring().containers().stream().anyMatch(each -> each.network().isPresent());
+        matcher.wiring().containers().stream()
+            .anyMatch(each -> each.network().isPresent() && !each.isOfAnsible());
     if (isCompose && zones.size() <= 1 && !isInCluster() && profile.isScraped(ScrapeJob.NODE)) {
       profile.setJob(ScrapeJob.NODE, outlivingItsMachine());
     }

@@ -11,9 +11,11 @@ import java.util.stream.Stream;
 record BrokenReferenceCheck(CheckInfo info) implements Check {
   @Override
   public List<AuditFinding> run(Inspection inspection) {
-    return Stream.concat(
+    return Stream.of(
+            new InstalledTargets(inspection.wiring()).findings(),
             new MountReferences(inspection.wiring()).findings(),
             new SecretReferences(inspection.wiring()).findings())
+        .flatMap(each -> each)
         .toList();
   }
 }

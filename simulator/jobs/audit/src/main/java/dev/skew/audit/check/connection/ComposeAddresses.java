@@ -49,7 +49,7 @@ record ComposeAddresses(Wiring wiring, Container client, Origin place) {
       return checkFromHost(address);
     }
     if (address.isLoopback()) {
-      return isOwnPort(address.port())
+      return isOwnPort(address.port()) || client.hasUnknownFlags()
           ? Optional.empty()
           : Optional.of(
               defect(
@@ -60,18 +60,28 @@ record ComposeAddresses(Wiring wiring, Container client, Origin place) {
     }
     List<Container> services = wiring.hosts().resolve(address.host());
     if (services.isEmpty()) {
-      return checkUnknownHost(address.host());
+      return client.isOfAnsible() ? Optional.empty() : checkUnknownHost(address.host());
     }
-    List<Container> beside =
-        services.stream()
-            .filter(each -> each.origin().source().equals(client.origin().source()))
-            .toList();
+    List<Container> beside = services.stream().filter(this::isBeside).toList();
     if (beside.size() == 1) {
       return checkService(address, beside.get(0));
+    }
+    if (client.isOfAnsible() || services.stream().anyMatch(Container::isOfAnsible)) {
+      return Optional.empty(); // the name can also be that of a host of the inventory
     }
     List<AuditFinding> defects =
         services.stream().flatMap(each -> checkPort(address, each).stream()).toList();
     return defects.size() == services.size() ? Optional.of(defects.get(0)) : Optional.empty();
+  }
+
+  /** Ansible's containers resolve each other's names only in a network that the team has named. */
+  private boolean isBeside(Container service) {
+    String file = client.origin().source();
+    String other = service.origin().source();
+    return client.isOfAnsible() && service.isOfAnsible()
+        ? client.hasSetting("networks")
+            && wiring.deployment().tasks().plays().shareHost(file, other)
+        : file.equals(other);
   }
 
   /** Docker resolves the names of services only in the networks that it creates for them. */
@@ -82,7 +92,7 @@ record ComposeAddresses(Wiring wiring, Container client, Origin place) {
             && !new ServiceNetwork(client).mayResolveOtherwise(address.host());
     boolean namesService =
         wiring.hosts().resolve(address.host()).stream()
-            .filter(each -> each.origin().source().equals(client.origin().source()))
+            .filter(each -> isBeside(each) && !each.isOfAnsible())
             .anyMatch(each -> new ServiceNetwork(each).isOnlyNameOfService(address.host()));
     return asksOnlyHost && namesService
         ? warning(
@@ -214,7 +224,9 @@ record ComposeAddresses(Wiring wiring, Container client, Origin place) {
 
   private Optional<AuditFinding> checkPort(Address address, Container service) {
     Container.Network network = networkOf(service);
-    if (network.ports().containsValue(address.port()) || network.mayChangePort()) {
+    if (network.ports().containsValue(address.port())
+        || network.mayChangePort()
+        || service.hasUnknownFlags()) {
       return Optional.empty();
     }
     String inner = network.ports().get(address.port());

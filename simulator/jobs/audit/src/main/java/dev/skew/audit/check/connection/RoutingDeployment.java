@@ -21,11 +21,11 @@ record RoutingDeployment(Wiring wiring, Router router, List<Container> alertmana
                     wiring, router, wiring.containers().stream().filter(router::isRunBy).toList()));
   }
 
-  /** A file inside another is filled in with it. */
+  /** A file inside another is filled in with it, and Ansible renders its templates. */
   boolean isMountedUnchanged() {
     return !alertmanagers.isEmpty()
         && !Mount.isEmbedded(router.file().id())
-        && alertmanagers.stream().noneMatch(Container::hasOtherFiles);
+        && alertmanagers.stream().noneMatch(each -> each.hasOtherFiles() || each.isOfAnsible());
   }
 
   /** A script can edit a file in place. */

@@ -32,6 +32,8 @@ record WrongAddressCheck(CheckInfo info) implements Check {
     return Stream.of(
             scraping.servers().stream()
                 .flatMap(server -> new ServerAddresses(wiring, server).findings()),
+            scraping.servers().stream()
+                .flatMap(server -> new HostAddresses(wiring, server).findings()),
             new RulerAddresses(wiring).findings(),
             scraping.jobs().stream().flatMap(job -> checkJob(job, wiring)),
             scraping.jobs().stream()

@@ -27,7 +27,10 @@ final class ContainerNames {
   ContainerNames(CheckInfo info, Wiring wiring) {
     this.info = info;
     this.wiring = wiring;
-    this.services = wiring.containers().stream().filter(each -> each.workload().isEmpty()).toList();
+    this.services =
+        wiring.containers().stream()
+            .filter(each -> each.workload().isEmpty() && !each.isOfAnsible())
+            .toList();
   }
 
   /** The host can run further containers, so only a name that is near a known one is reported. */

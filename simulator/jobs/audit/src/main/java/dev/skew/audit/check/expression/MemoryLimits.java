@@ -77,7 +77,7 @@ record MemoryLimits(Wiring wiring) {
   private Stream<Stated> containers(boolean isSummedByPod) {
     return Stream.concat(
         wiring.containers().stream()
-            .filter(each -> each.workload().isEmpty())
+            .filter(each -> each.workload().isEmpty() && !each.isOfAnsible())
             .map(MemoryLimits::ofService),
         wiring.cluster().workloads().stream()
             .flatMap(each -> ofWorkload(each, isSummedByPod).stream()));

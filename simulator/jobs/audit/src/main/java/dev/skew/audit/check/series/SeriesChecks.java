@@ -27,7 +27,7 @@ public final class SeriesChecks {
               CheckInfo.of(
                   "dropped-metric",
                   List.of(Stage.SCRAPE),
-                  "A metric or a selected label that `metric_relabel_configs` drops. Also a metric whose collector is off in node_exporter, postgres_exporter or mysqld_exporter, or that the collectors, the allowlist or the denylist of kube-state-metrics leave out.")),
+                  "A metric or a selected label that `metric_relabel_configs` drops. Also a metric whose collector is off in node_exporter, postgres_exporter or mysqld_exporter, or that the collectors, the allowlist or the denylist of kube-state-metrics leave out. The systemd collector of node_exporter also needs the socket of D-Bus in its container.")),
           new MissingSeriesCheck(
               Presence.Cause.NOT_RECORDED,
               CheckInfo.of(
@@ -39,7 +39,7 @@ public final class SeriesChecks {
               CheckInfo.of(
                   "missing-series",
                   List.of(Stage.SCRAPE),
-                  "A metric, label or value that the server lacks. From files, Skew reports cases such as a misspelled metric of a common exporter, or labels that kube-state-metrics exports only with an allowlist.")),
+                  "A metric, label or value that the server lacks. From files, Skew reports cases such as a misspelled metric of a common exporter, a state or a mount point that node_exporter does not report, or labels that kube-state-metrics exports only with an allowlist.")),
           new MissingSeriesCheck(
               Presence.Cause.VANISHED_SERIES,
               CheckInfo.of(
