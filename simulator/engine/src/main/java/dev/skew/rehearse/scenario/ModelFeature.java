@@ -251,7 +251,10 @@ public enum ModelFeature {
   /** The work of a service on a machine competes for that machine's CPUs. */
   WORK_ON_HOST_CPUS(Model.V7),
 
-  /** A health check of a service calls the endpoint that its path names. */
+  /**
+   * A health check of a service calls the endpoint that its path names, and a probe of the health
+   * path makes only the calls of a health check.
+   */
   CHECKS_CALL_ENDPOINTS(Model.V7),
 
   /** Firewall rules for a port apply to PostgreSQL, services and pods. */

@@ -33,7 +33,8 @@ public record Conditions(
    *     pool and recovers at once from a stall, and an ingress pauses after a health check has
    *     timed out
    * @param logsPoolWait whether a pool that has timed out logs its state during the wait
-   * @param checksEndpoints whether the health check of an ingress calls the endpoint at its path
+   * @param checksEndpoints whether the health check of an ingress calls the endpoint at its path,
+   *     and a probe of the health path is a health check
    * @param smoothsCpuLoad whether the CPU load of sampled traffic is averaged over several samples
    */
   public record Features(

@@ -31,12 +31,13 @@ record WriteNotice(
       RuleOutput output, Path named, List<Path> written, FinishedTuning tuning, Seeds tuned) {
     TuningOutcome outcome = tuning.outcome();
     String target = String.valueOf(written.size() == 1 ? written.get(0) : named);
+    String place = describe(target);
     if (!output.rules().templates().isEmpty()) {
-      console.printf("%nWritten to %s: %s.%n", target, output.describeValues(tuning));
+      console.printf("%nWritten to %s: %s.%n", place, output.describeValues(tuning));
     } else if (!outcome.advised() || output.isUnchanged(tuning)) {
-      console.printf("%nRules written to %s, unchanged.%n", target);
+      console.printf("%nRules written to %s, unchanged.%n", place);
     } else if (!outcome.simulated()) {
-      console.printf("%nRecommended rules written to %s.%n", target);
+      console.printf("%nRecommended rules written to %s.%n", place);
     } else {
       suggestValidation(target, tunedRules.contains(named) ? List.of() : tunedRules, tuned);
     }
@@ -49,7 +50,9 @@ record WriteNotice(
     words.addAll(List.of("--seeds", rangeAfter(tuned)));
     console.printf(
         "%nRecommended rules written to %s. To validate them on new seeds:%n  %s %s%n",
-        target, program, words.stream().map(DisplayText::quoted).collect(Collectors.joining(" ")));
+        describe(target),
+        program,
+        words.stream().map(DisplayText::quoted).collect(Collectors.joining(" ")));
     if (hasHistory) {
       console.println("Repeat the history options to include its false positives.");
     }
@@ -59,5 +62,9 @@ record WriteNotice(
   private static String rangeAfter(Seeds tuned) {
     long count = tuned.last() - tuned.first() + 1;
     return (tuned.last() + 1) + ".." + (tuned.last() + count);
+  }
+
+  private static String describe(String path) {
+    return path.equals(".") ? "the working directory" : path;
   }
 }

@@ -83,7 +83,7 @@ class WiringCasesIT {
             "1 gap",
             "(no-alertmanager)",
             "BackendDown fires, but notifies nobody",
-            "Add no rule");
+            "Add no rule, but repair what skew audit");
   }
 
   @Test

@@ -125,9 +125,21 @@ public record Failure(
    * @param catcher a rule that fires for it and on no routine event
    * @param ownAlert an alert of the team that already fires for it, and that a further rule would
    *     only duplicate
+   * @param isMiswired whether the audit finds that Prometheus cannot fire or send that alert
    */
-  public record Remedy(Optional<SymptomRule> catcher, Optional<String> ownAlert) {
-    static final Remedy NONE = new Remedy(Optional.empty(), Optional.empty());
+  public record Remedy(
+      Optional<SymptomRule> catcher, Optional<String> ownAlert, boolean isMiswired) {
+    static final Remedy NONE =
+        new Remedy(Optional.empty(), Optional.empty(), /* isMiswired= */ false);
+  }
+
+  /** What the team must settle first, so that an alert of its own pages. */
+  public enum Obstacle {
+    /** Prometheus cannot fire or send the alert. */
+    WIRING,
+    /** The alert fires only by what Skew assumes a metric to mean. */
+    ASSUMED_METRIC,
+    ROUTING
   }
 
   /** What runs show, without a remedy, equivalents or variations. */
@@ -171,11 +183,17 @@ public record Failure(
     return remedy.ownAlert;
   }
 
-  /** Whether a rule fires for it only by what Skew assumes a metric to mean. */
-  public boolean restsOnAssumedBinding(String rule) {
-    return cases()
-        .flatMap(each -> each.alerts().stream())
-        .anyMatch(alert -> alert.rule.equals(rule) && alert.isAssumed);
+  public Obstacle obstacleTo(String ownAlert) {
+    if (cases()
+        .anyMatch(
+            each -> each.remedy.isMiswired && each.ownAlert().equals(Optional.of(ownAlert)))) {
+      return Obstacle.WIRING;
+    }
+    boolean isAssumed =
+        cases()
+            .flatMap(each -> each.alerts().stream())
+            .anyMatch(alert -> alert.rule.equals(ownAlert) && alert.isAssumed);
+    return isAssumed ? Obstacle.ASSUMED_METRIC : Obstacle.ROUTING;
   }
 
   public String name() {

@@ -155,15 +155,20 @@ public record FailureReader(
       return failure;
     }
     Optional<SymptomRule> catcher = catchers.choose(runs);
-    Optional<String> own = ownAlert(causedIn(runs), catcher);
-    return failure.with(new Failure.Remedy(own.isPresent() ? Optional.empty() : catcher, own));
+    Optional<MappedRules.Alert> own = ownAlert(causedIn(runs), catcher);
+    return failure.with(
+        new Failure.Remedy(
+            own.isPresent() ? Optional.empty() : catcher,
+            own.map(MappedRules.Alert::name),
+            own.flatMap(alert -> rules.ruleSet().routing().whyUnsent(alert.rule())).isPresent()));
   }
 
   /**
    * An alert of the team that fires throughout without paging. If it is urgent, its delivery is at
    * fault. If it is quiet otherwise and reads what the suggested rule reads, its severity is.
    */
-  private Optional<String> ownAlert(List<CausedAlerts> caused, Optional<SymptomRule> catcher) {
+  private Optional<MappedRules.Alert> ownAlert(
+      List<CausedAlerts> caused, Optional<SymptomRule> catcher) {
     List<MappedRules.Alert> firing =
         rules.alerts().stream()
             .filter(alert -> caused.stream().allMatch(run -> holdsWithoutPage(alert, run)))
@@ -171,7 +176,7 @@ public record FailureReader(
     Stream<MappedRules.Alert> urgent =
         firing.stream().filter(alert -> Severity.of(alert.rule()) == Severity.CRITICAL);
     Stream<MappedRules.Alert> alike = catcher.stream().flatMap(each -> quietAndLike(each, firing));
-    return Stream.concat(urgent, alike).findFirst().map(MappedRules.Alert::name);
+    return Stream.concat(urgent, alike).findFirst();
   }
 
   private boolean holdsWithoutPage(MappedRules.Alert alert, CausedAlerts caused) {

@@ -48,7 +48,7 @@ public sealed interface MapFix {
     }
     return failure
         .ownAlert()
-        .<MapFix>map(name -> new RouteAlert(name, failure.restsOnAssumedBinding(name)))
+        .<MapFix>map(name -> new RouteAlert(name, failure.obstacleTo(name)))
         .or(() -> failure.catcher().map(AddRule::new))
         .orElseGet(
             () -> map.isPartial() ? new Finish() : new WriteRule(failure.fault().component()));
@@ -122,12 +122,8 @@ public sealed interface MapFix {
     }
   }
 
-  /**
-   * Routes an alert of the team, or raises its severity.
-   *
-   * @param isAssumed whether it fires only by what Skew assumes its metrics to mean
-   */
-  record RouteAlert(String subject, boolean isAssumed) implements MapFix {
+  /** Routes an alert of the team, raises its severity, or repairs its wiring. */
+  record RouteAlert(String subject, Failure.Obstacle obstacle) implements MapFix {
     @Override
     public MapAction.Kind kind() {
       return MapAction.Kind.ROUTE_ALERT;
@@ -140,7 +136,7 @@ public sealed interface MapFix {
 
     @Override
     public List<Text> how() {
-      return List.of(Text.of(MapText.routingAdvice(subject, isAssumed, "a pager")));
+      return List.of(Text.of(MapText.routingAdvice(subject, obstacle, "a pager")));
     }
 
     @Override

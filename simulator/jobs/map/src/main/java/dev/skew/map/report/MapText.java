@@ -406,16 +406,20 @@ public final class MapText {
         .map(
             name ->
                 routingAdvice(
-                    name,
-                    failure.restsOnAssumedBinding(name),
-                    failure.mayBeGap() ? "a pager" : "someone"));
+                    name, failure.obstacleTo(name), failure.mayBeGap() ? "a pager" : "someone"));
   }
 
-  static String routingAdvice(String alert, boolean isAssumed, String recipient) {
-    return isAssumed
-        ? "%s fires only if you export its metric, and it means what Skew assumes. Confirm that, and then make it reach %s."
-            .formatted(alert, recipient)
-        : "%s already fires. Add no rule, but make it reach %s.".formatted(alert, recipient);
+  static String routingAdvice(String alert, Failure.Obstacle obstacle, String recipient) {
+    return switch (obstacle) {
+      case WIRING ->
+          "%s would catch this. Add no rule, but repair what skew audit reports for it."
+              .formatted(alert);
+      case ASSUMED_METRIC ->
+          "%s fires only if you export its metric, and it means what Skew assumes. Confirm that, and then make it reach %s."
+              .formatted(alert, recipient);
+      case ROUTING ->
+          "%s already fires. Add no rule, but make it reach %s.".formatted(alert, recipient);
+    };
   }
 
   /** A suggested rule: its name, and then what to copy. */

@@ -69,9 +69,10 @@ class MapActionTest {
 
   @Test
   void anAlertOnAnAssumedMetricIsNotSaidToFireAlready() {
-    assertThat(new MapFix.RouteAlert("Errors", false).how().get(0).plain())
+    assertThat(new MapFix.RouteAlert("Errors", Failure.Obstacle.ROUTING).how().get(0).plain())
         .startsWith("Errors already fires");
-    assertThat(new MapFix.RouteAlert("Errors", true).how().get(0).plain())
+    assertThat(
+            new MapFix.RouteAlert("Errors", Failure.Obstacle.ASSUMED_METRIC).how().get(0).plain())
         .startsWith("Errors fires only if you export its metric");
   }
 
@@ -173,7 +174,8 @@ class MapActionTest {
             fault(name),
             new Failure.Impact(new Harm(Harm.Level.LASTING, share, false), false, 600_000, 600_000),
             new Failure.Alerting(2, 0, List.of(), 0),
-            new Failure.Remedy(Optional.empty(), Optional.ofNullable(ownAlert)),
+            new Failure.Remedy(
+                Optional.empty(), Optional.ofNullable(ownAlert), /* isMiswired= */ false),
             List.of(),
             List.of()));
   }

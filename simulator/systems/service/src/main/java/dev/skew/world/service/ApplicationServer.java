@@ -43,6 +43,9 @@ final class ApplicationServer implements Behavior {
     if (job.caller == null) {
       return;
     }
+    if (probesHealth(job)) {
+      return;
+    }
     Endpoint endpoint = job.purpose() == Envelope.Purpose.MISROUTED ? null : endpointOf(job);
     job.endpoint = endpoint;
     job.handler = endpoint == null ? "" : endpoint.name();
@@ -74,6 +77,16 @@ final class ApplicationServer implements Behavior {
     String name = job.call.envelope().endpoint();
     return endpoints.values().stream()
         .filter(each -> each.matches(name.substring(name.indexOf(' ') + 1)));
+  }
+
+  /** Whether a prober asks for the path of the health check, and no endpoint has that path. */
+  private boolean probesHealth(Job job) {
+    if (job.purpose() != Envelope.Purpose.PROBE
+        || !context.conditions().features().checksEndpoints()) {
+      return false;
+    }
+    String name = job.call.envelope().endpoint();
+    return name.equals("GET " + component.server().health().path()) && !endpoints.containsKey(name);
   }
 
   /** In a pod it also answers the usual paths of a kubelet's probes. */
@@ -130,6 +143,10 @@ final class ApplicationServer implements Behavior {
 
   @Override
   public void handle(Job job, int count, Continuation done) {
+    if (probesHealth(job)) {
+      checkHealth(job, done);
+      return;
+    }
     Endpoint endpoint = job.endpoint;
     if (endpoint == null && hasTypedPath(job) && asksForHealth(job)) {
       Server.Health health = component.server().health();

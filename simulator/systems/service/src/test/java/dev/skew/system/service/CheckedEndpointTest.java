@@ -1,6 +1,7 @@
 package dev.skew.system.service;
 
 import static dev.skew.world.meter.Signal.INGRESS_SERVERS_UP;
+import static dev.skew.world.meter.Signal.PROBE_SUCCESS;
 import static dev.skew.world.meter.Signal.REQUEST_DURATION;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,6 +60,29 @@ class CheckedEndpointTest {
 
       assertThat(serversUp(run, 28)).isEqualTo(left);
       assertThat(serversUp(run, 50)).isEqualTo(2);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/healthz, '', 7, 1", "/healthz, mysql, 7, 0", "/, '', 7, 0", "/healthz, '', 6, 0"})
+  void aProbeOfTheHealthPathMakesOnlyTheCallsOfTheCheck(
+      String path, String calls, int model, int success) {
+    String services =
+        """
+        graph:
+          - { name: prober, probes: [{ url: "http://web%s", interval: 2s }] }
+          - { name: web, health: { path: /healthz, calls: [%s] } }
+        edges: [{ from: web, to: mysql, timeout: 1s }]
+        """
+            .formatted(path, calls);
+    String workload = "entry: web, start: 2s, open: { rate: 1/s }";
+    try (ApplicationRun run =
+        new ApplicationRun("prober web mysql", services, workload, "model: " + model + "\n")) {
+      assertThat(run.advanceTo(10).value("prober", PROBE_SUCCESS)).isEqualTo(1);
+
+      run.perform("chaos node crash --kind kill --nodes mysql-0");
+
+      assertThat(run.advanceTo(30).value("prober", PROBE_SUCCESS)).isEqualTo(success);
     }
   }
 
