@@ -11,6 +11,7 @@ import dev.skew.monitoring.ruler.RemoteRuler;
 import dev.skew.monitoring.scrape.Address;
 import dev.skew.monitoring.scrape.ScrapeConfig;
 import dev.skew.monitoring.scrape.Target;
+import dev.skew.monitoring.scrape.TargetPrograms;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -103,6 +104,11 @@ record Feed(
             each ->
                 !each.presumedNames().isEmpty()
                     || each.workload().filter(Manifest::isGenerated).isPresent());
+  }
+
+  /** Whether it only stands for whatever a service discovery may find outside the files. */
+  boolean isDiscovered() {
+    return targets.stream().allMatch(each -> TargetPrograms.isDiscovered(job, each));
   }
 
   /** The label values by which a monitor selects objects that the files lack. */

@@ -31,9 +31,14 @@ record Git(WorkTree tree, Path scratch) {
 
   /** The output of a command; empty if it fails. */
   Optional<String> attempt(String... arguments) throws IOException {
+    return attemptWith("", arguments);
+  }
+
+  /** The output of a command that reads an input; empty if it fails. */
+  Optional<String> attemptWith(String input, String... arguments) throws IOException {
+    Files.writeString(scratch.resolve("input"), input);
     Process process = start(arguments);
     try {
-      process.getOutputStream().close();
       if (!process.waitFor(TIMEOUT_MINUTES, TimeUnit.MINUTES)) {
         throw new IOException(
             "git %s did not end within %d minutes".formatted(arguments[0], TIMEOUT_MINUTES));
@@ -63,6 +68,7 @@ record Git(WorkTree tree, Path scratch) {
     ProcessBuilder builder =
         new ProcessBuilder(command)
             .directory(tree.root().toFile())
+            .redirectInput(scratch.resolve("input").toFile())
             .redirectOutput(scratch.resolve("output").toFile())
             .redirectError(scratch.resolve("errors").toFile());
     Map<String, String> environment = builder.environment();

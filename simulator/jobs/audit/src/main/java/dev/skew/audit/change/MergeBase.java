@@ -28,8 +28,7 @@ public record MergeBase(String commit, WorkTree current, WorkTree copy) {
       Git git = new Git(current, scratch.directory);
       String commit = find(git, ref);
       WorkTree copy = new WorkTree(scratch.directory.resolve("files"));
-      git.run("read-tree", commit);
-      git.run("checkout-index", "--all", "--force", "--prefix=" + copy.root() + "/");
+      new CommitCopy(git, commit, copy).write(paths);
       return use.apply(new MergeBase(commit, current, copy));
     } catch (IOException e) {
       throw new BadInputException("--since: " + e.getMessage());

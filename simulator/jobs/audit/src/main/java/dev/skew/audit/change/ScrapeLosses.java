@@ -13,6 +13,7 @@ import dev.skew.monitoring.scrape.ScrapeConfig;
 import dev.skew.observe.lint.ExprTrees;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +108,9 @@ final class ScrapeLosses {
   private Optional<Loss> lossOf(Feed feed) {
     Optional<Feed> successor = feeds.successorOf(feed);
     if (successor.filter(each -> worksAsWell(each, feed)).isPresent()) {
-      return lostReaders(feed, successor.get()).or(() -> otherEndpoint(feed, successor.get()));
+      return lostReaders(feed, successor.get())
+          .or(() -> lostTarget(feed, successor.get()))
+          .or(() -> otherEndpoint(feed, successor.get()));
     }
     if (comparison.servers().successorOf(feed.server()).isEmpty()
         && !comparison.now().wiring().servers().isEmpty()) {
@@ -301,14 +304,41 @@ final class ScrapeLosses {
     }
     List<Feed> added =
         feeds.added().stream()
+            .filter(each -> each.works().answer() == Answer.YES)
             .filter(
                 each ->
-                    each.works().answer() == Answer.YES
-                        && !each.job().name().equals(feed.job().name()))
+                    !each.job().name().equals(feed.job().name())
+                        || (feed.isDiscovered() && each.workload().isPresent()))
             .toList();
     return losing.stream()
         .filter(reader -> added.stream().noneMatch(each -> each.isAmong(reader.now.meant())))
         .toList();
+  }
+
+  /** A host that another job still watches has not been retired together with its target. */
+  private Optional<Loss> lostTarget(Feed feed, Feed successor) {
+    List<Loss> losses = new ArrayList<>();
+    for (RemovedTarget removed :
+        RemovedTarget.between(feed, successor, onServerOf(feed).toList())) {
+      List<Reader> deprived =
+          deprivedReaders(
+              feed,
+              reader ->
+                  !reader.watchesAnyTarget()
+                      && reader.before.meant().contains(feed.job().part())
+                      && reader.before.meant().contains(removed.target().part()));
+      String effect =
+          "takes the target %s from %s".formatted(removed.address(), Loss.ALERTS)
+              + removed
+                  .otherJob()
+                  .map(job -> ", although the job " + job + " still watches its host")
+                  .orElse(", and its host may still exist");
+      Loss.Kind kind = removed.otherJob().isPresent() ? Loss.Kind.REGRESSION : Loss.Kind.UNDECIDED;
+      if (!deprived.isEmpty()) {
+        losses.add(loss(kind, effect, feed, Optional.of(successor), deprived));
+      }
+    }
+    return losses.stream().min(Comparator.comparing(Loss::kind));
   }
 
   /** The files rarely show where a program answers, or which labels a chart gives its pods. */
@@ -320,6 +350,17 @@ final class ScrapeLosses {
       String effect =
           "points %s at the port %s, which no other line names".formatted(job, port.get());
       return Optional.of(loss(Loss.Kind.REGRESSION, effect, feed, now, List.of()));
+    }
+    List<Reader> wired = wiredReaders(feed);
+    Optional<String> moved =
+        wired.isEmpty()
+            ? Optional.empty()
+            : new MovedEndpoint(comparison, feed, successor).inJobAlone();
+    if (moved.isPresent()) {
+      String effect =
+          "points %s at %s, which may take the series from %s"
+              .formatted(job, moved.get(), Loss.ALERTS);
+      return Optional.of(loss(Loss.Kind.REGRESSION, effect, feed, now, wired));
     }
     if (feed.selectsOwnRelease()
         && successor.isPresumed()
@@ -343,6 +384,13 @@ final class ScrapeLosses {
                 now,
                 List.of()))
         : Optional.empty();
+  }
+
+  private List<Reader> wiredReaders(Feed feed) {
+    return readers.stream()
+        .filter(each -> each.usesServerOf(feed) && feed.isAmong(each.before.meant()))
+        .filter(each -> each.passage.before().isWired() == Answer.YES && !each.watchesAnyTarget())
+        .toList();
   }
 
   /** A port that moves in the job alone has not moved in the workload. */

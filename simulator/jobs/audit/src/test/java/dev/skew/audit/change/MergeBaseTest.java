@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,41 @@ class MergeBaseTest {
     assertThat(commit).isEqualTo(shared);
     assertThat(copies.get(0)).doesNotExist();
     assertThat(rules).hasContent("edited");
+  }
+
+  @Test
+  void needsOnlyTheFilesThatAnAuditReads(@TempDir Path directory) throws IOException {
+    Git git = repository(directory);
+    Path root = git.tree().root();
+    Files.createDirectory(root.resolve("chart"));
+    List<String> read = List.of("rules.yml", "main.go", "chart/Chart.yaml", "chart/mail.txt");
+    List<String> unread = List.of("backup.tar", "film.mp4");
+    for (String name : Stream.concat(read.stream(), unread.stream()).toList()) {
+      Files.writeString(root.resolve(name), name);
+    }
+    commit(git);
+    deleteBlob(git, "backup.tar");
+
+    List<String> copied =
+        MergeBase.open(
+            "HEAD",
+            List.of(root),
+            base ->
+                Stream.concat(read.stream(), unread.stream())
+                    .filter(name -> base.copyOf(root.resolve(name)).isPresent())
+                    .toList());
+
+    assertThat(copied).isEqualTo(read);
+    deleteBlob(git, "rules.yml");
+    assertRefused("HEAD", List.of(root), "cannot check out rules.yml");
+  }
+
+  private static void deleteBlob(Git git, String name) throws IOException {
+    String hash = git.run("rev-parse", "HEAD:" + name);
+    Files.delete(
+        git.tree()
+            .root()
+            .resolve(".git/objects/" + hash.substring(0, 2) + "/" + hash.substring(2)));
   }
 
   @Test

@@ -148,6 +148,42 @@ class RegressionsTest {
   }
 
   @Test
+  void aTargetMustStayWhileAnotherJobWatchesItsHost() {
+    String job = "  - { job_name: %s, static_configs: [{ targets: [%s] }] }\n";
+    Team alone = COMPOSE.adding(SETTINGS, job.formatted("node", "'a.test:9100', 'b.test:9100'"));
+    Team watched = alone.adding(SETTINGS, job.formatted("disks", "'b.test:9633'"));
+    Team twice = alone.adding(SETTINGS, job.formatted("again", "'b.test:9100'"));
+    String target = ", 'b.test:9100'";
+
+    assertThat(defects(watched, watched.replacing(target, ""))).contains("the target b.test:9100");
+    assertThat(new Outcome(alone.replacing(target, "").since(alone)).findings())
+        .isEqualTo("note not-compared");
+    assertThat(defects(twice, twice.replacing(target, ""))).isEmpty();
+  }
+
+  @Test
+  void theEndpointOfAWiredAlertMustNotMoveInTheJobAlone() {
+    Team before = Team.ON_COMPOSE;
+    Team moved = before.adding(SETTINGS, "    metrics_path: /stats\n");
+    Team outside = before.replacing("web:8080", "web.test:8080");
+
+    assertThat(defects(before, moved)).contains("the job storefront at the path /stats");
+    assertThat(defects(before, moved.replacing("build: .", "build: ./next"))).isEmpty();
+    assertThat(defects(before, moved.adding("web/settings.yml", "path: /stats\n"))).isEmpty();
+    assertThat(defects(outside, outside.replacing("web.test:8080", "web.test:8090")))
+        .contains("the port 8090");
+  }
+
+  @Test
+  void aWorkloadThatDiscoveryNowFindsInTheFilesIsNoLoss() {
+    Team now = Clusters.keepingPods("pod_label_app", "checkout").replacing("up{job", "sales{job");
+
+    assertThat(defects(now.replacing("labels: { app: checkout }", "labels: { app: cart }"), now))
+        .isEmpty();
+    assertThat(defects(now.without("shop.yaml"), now)).isEmpty();
+  }
+
+  @Test
   void theMonitorOfAChartMustStayOrBeReplaced() {
     String release =
         """

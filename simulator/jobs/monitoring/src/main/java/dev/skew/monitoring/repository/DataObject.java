@@ -1,6 +1,7 @@
 package dev.skew.monitoring.repository;
 
 import dev.skew.monitoring.evidence.Origin;
+import dev.skew.monitoring.evidence.Placeholders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -48,8 +49,8 @@ public record DataObject(
         .forEach(key -> keys.addAll(file.entries(key).keySet()));
     keys.addAll(file.entries("spec", "encryptedData").keySet());
     keys.addAll(file.entries("spec", "template", "data").keySet());
-    if (!file.has("spec", "dataFrom") && !file.has("spec", "target", "template")) {
-      file.items("spec", "data").forEach(each -> keys.add(each.text("secretKey")));
+    if (object.kind().equals("ExternalSecret")) {
+      file.part("spec").ifPresent(spec -> keys.addAll(keysOfExternalSecret(spec)));
     }
     ConfigFile name =
         file.part("spec", "target", "name").or(() -> file.part("metadata", "name")).orElse(file);
@@ -59,6 +60,22 @@ public record DataObject(
         keys,
         object.name(),
         name.origin());
+  }
+
+  /** The data of a template replaces the fetched keys, unless its policy merges the two. */
+  private static Set<String> keysOfExternalSecret(ConfigFile spec) {
+    Set<String> keys = new TreeSet<>(spec.entries("target", "template", "data").keySet());
+    boolean keepsFetched =
+        keys.isEmpty() || spec.text("target", "template", "mergePolicy").equals("Merge");
+    if (keepsFetched) {
+      spec.items("data").forEach(each -> keys.add(each.text("secretKey")));
+    }
+    boolean hasOtherKeys =
+        (keepsFetched && spec.has("dataFrom"))
+            || spec.has("target", "template", "templateFrom")
+            || spec.text("target", "creationPolicy").matches("Merge|None")
+            || keys.stream().anyMatch(key -> !key.matches("[\\w.-]+") || Placeholders.areIn(key));
+    return hasOtherKeys ? Set.of() : keys;
   }
 
   public boolean mayHave(String key) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SourceCode {
   /** Code, and the files that list its dependencies or configure its metrics. */
-  private static final Pattern FILES =
+  public static final Pattern FILES =
       Pattern.compile(
           CodeIndex.CODE
               + "|\\.(sh|gradle|csproj|properties|toml)$|(package\\.json|composer\\.json|pom\\.xml|requirements[\\w-]*\\.txt|Gemfile|go\\.mod)$|"

@@ -110,4 +110,30 @@ class SecretReferencesTest {
 
     assertThat(team.outcome().defects()).isEqualTo(defects);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          template: { data: { chat: a } }                     | dataFrom: [{}]               | ''
+          template: { data: { pager: a } }                    | dataFrom: [{}]               | warning broken-reference
+          template: { data: { pager: a } }                    | data: [{ secretKey: chat }]  | warning broken-reference
+          template: { data: { pager: a }, mergePolicy: Merge } | data: [{ secretKey: chat }] | ''
+          template: { data: { pager: a }, mergePolicy: Merge } | dataFrom: [{}]              | ''
+          template: { data: { pager: a }, templateFrom: [{}] } | dataFrom: [{}]              | ''
+          template: { type: Opaque }                          | data: [{ secretKey: pager }] | warning broken-reference
+          creationPolicy: Merge                               | data: [{ secretKey: pager }] | ''
+          """)
+  void anExternalSecretHasTheKeysOfItsTemplate(String target, String source, String findings) {
+    String secret =
+        "apiVersion: external-secrets.io/v1\nkind: ExternalSecret\nmetadata: { name: tokens }\nspec: { target: { %s }, %s }"
+            .formatted(target, source);
+    Team team =
+        Clusters.WITH_OPERATOR
+            .adding("tokens.yaml", secret)
+            .replacing("port: http", "port: http, bearerTokenSecret: { name: tokens, key: chat }");
+
+    assertThat(team.findings()).isEqualTo(findings);
+  }
 }
