@@ -78,8 +78,84 @@ class CompleteFindingsTest {
   void aProbeHasNoMetricOfTheApplicationThatItTests() {
     Outcome outcome = new Outcome(AuditCasesTest.audit("probe-is-no-scrape"));
 
-    assertThat(outcome.path("OrdersFailing").isWired()).isEqualTo(Answer.UNKNOWN);
-    assertThat(outcome.findings()).isEqualTo("note not-scraped");
+    assertThat(outcome.path("OrdersFailing").isWired()).isEqualTo(Answer.NO);
+    assertThat(outcome.messagesOf("not-scraped"))
+        .isEqualTo("warning: cannot fire: nothing scrapes the Deployment orders");
+  }
+
+  @Test
+  void anotherApplicationDoesNotStandInForTheOneThatAMetricIsNamedAfter() {
+    Team team = Clusters.WITH_OPERATOR.replacing("up{job=\"checkout\"}", "billing_queue_length");
+    String billing = Clusters.SHOP.replace("checkout", "billing");
+
+    assertThat(team.outcome().path("Down").isWired()).isEqualTo(Answer.YES);
+    assertThat(team.adding("billing.yaml", billing).outcome().path("Down").isWired())
+        .isEqualTo(Answer.YES);
+    assertThat(
+            team.adding("billing.yaml", billing.replace("front", "back"))
+                .outcome()
+                .messagesOf("not-scraped"))
+        .isEqualTo("note: may never fire: nothing scrapes the Deployment billing");
+  }
+
+  @Test
+  void aServiceThatPushesItsMetricsNeedsNoJob() {
+    Team team =
+        Team.alertingOn("mailer_queue_length > 1")
+            .replacing("  web: {", "  mailer: { build: mailer }\n  web: {");
+    Team pushing = team.replacing("build: mailer", "build: mailer, environment: [STATSD_HOST=a]");
+
+    assertThat(team.outcome().messagesOf("not-scraped")).contains("the service mailer");
+    assertThat(pushing.outcome().messagesOf("not-scraped")).isEmpty();
+  }
+
+  @Test
+  void aFixNamesTheSettingThatIsMeant() {
+    String release =
+        """
+        apiVersion: helm.toolkit.fluxcd.io/v2
+        kind: HelmRelease
+        metadata: { name: stack, namespace: store }
+        spec:
+          chart: { spec: { chart: kube-prometheus-stack } }
+          values:
+            alertmanager: { enabled: false }
+            prometheus: { prometheusSpec: { ruleSelectorNilUsesHelmValues: false } }
+        """;
+    Team chart =
+        Clusters.WITH_OPERATOR
+            .without("servers.yaml")
+            .without("routing.yaml")
+            .adding("stack.yaml", release);
+    Team mail =
+        Team.ON_COMPOSE.replacing(
+            "pagerduty_configs: [{ routing_key: hunter2 }]",
+            "email_configs: [{ to: a@shop.test, from: b@shop.test, smarthost: 'mail.test:25', subject: a }]");
+
+    assertThat(chart.audit().defects())
+        .map(AuditFinding::fix)
+        .anyMatch(fix -> fix.startsWith("set alertmanager.enabled"));
+    assertThat(mail.audit().defects())
+        .map(AuditFinding::fix)
+        .contains("write it as Subject under headers");
+  }
+
+  @Test
+  void aProbeHasOnlyTheLabelsOfItsTarget() {
+    Team team =
+        Team.alertingOn("probe_success{tier=\"edge\"} == 0")
+            .adding(
+                "ops/prometheus.yml",
+                """
+                  - job_name: outside
+                    metrics_path: /probe
+                    static_configs: [{ targets: ['blackbox.test:9115'], labels: { zone: edge } }]
+                """);
+
+    assertThat(team.outcome().messagesOf("not-scraped"))
+        .isEqualTo("error: cannot fire: no probe has tier=\"edge\"");
+    assertThat(team.replacing("zone: edge", "tier: edge").outcome().messagesOf("not-scraped"))
+        .isEmpty();
   }
 
   @Test

@@ -172,7 +172,8 @@ class LoadingAuditTest {
             + Team.PROMETHEUS.indent(4);
     Team team = new Team(Map.of("all.yaml", manifests));
 
-    assertThat(team.findings()).isEqualTo("error not-loaded");
+    assertThat(team.findings()).isEqualTo("error not-loaded, note wrong-address");
+    assertThat(team.outcome().messagesOf("wrong-address")).contains("but no Service");
     assertThat(team.replacing("rules/*.yml", "shop.yml").path("WebDown").loaded().answer())
         .isEqualTo(Answer.YES);
     assertThat(team.path("WebDown").alert().origin()).hasToString("all.yaml:16");

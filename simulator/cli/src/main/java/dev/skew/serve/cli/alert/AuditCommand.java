@@ -34,8 +34,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -181,7 +183,8 @@ public final class AuditCommand extends CliCommand {
                 ref,
                 base.commit(),
                 revisionAt(base, paths),
-                new Revision(files, SourceCode.below(paths), base.current())));
+                new Revision(
+                    files, chartSources(paths, files), SourceCode.below(paths), base.current())));
   }
 
   private Revision revisionAt(MergeBase base, List<Path> paths) {
@@ -192,12 +195,25 @@ public final class AuditCommand extends CliCommand {
       List<RepositoryFile> files =
           AuditedProjects.find(directory, copies, warning -> {})
               .withPagersIn(files(copies, valueFiles));
-      return new Revision(files, SourceCode.below(copies), base.copy());
+      return new Revision(
+          files, chartSources(copies, files), SourceCode.below(copies), base.copy());
     } catch (BadInputException e) {
       throw new BadInputException(
           "--since: cannot audit the earlier commit; run the audit without this option\n"
               + e.getMessage());
     }
+  }
+
+  /** The files that {@code --render} has replaced. */
+  private List<RepositoryFile> chartSources(List<Path> paths, List<RepositoryFile> audited) {
+    if (!renders) {
+      return List.of();
+    }
+    Set<String> names = audited.stream().map(RepositoryFile::name).collect(Collectors.toSet());
+    return paths.stream()
+        .flatMap(path -> RepositoryFile.at(path).stream())
+        .filter(each -> !names.contains(each.name()))
+        .toList();
   }
 
   /** The output of Helm is no file of the repository, so its chart stands for it. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The comments that accept a regression. Each counts only for the change that adds it, so that it
@@ -18,20 +19,31 @@ import java.util.stream.Collectors;
  */
 final class Acceptance {
   private final Silences silences;
+  private final ChartEdits chartEdits;
   private final List<Silences.Comment> added = new ArrayList<>();
 
-  Acceptance(Comparison comparison) {
+  Acceptance(Comparison comparison, ChartEdits chartEdits) {
     this.silences = new Silences(comparison.now().wiring().repository());
+    this.chartEdits = chartEdits;
     List<List<String>> earlier =
-        new Silences(comparison.before().wiring().repository())
-            .allOf(ChangeChecks.REGRESSION.name()).stream()
-                .map(Acceptance::textOf)
-                .collect(Collectors.toCollection(ArrayList::new));
-    for (Silences.Comment each : silences.allOf(ChangeChecks.REGRESSION.name())) {
+        commentsIn(comparison.before()).stream()
+            .map(Acceptance::textOf)
+            .collect(Collectors.toCollection(ArrayList::new));
+    for (Silences.Comment each : commentsIn(comparison.now())) {
       if (!earlier.remove(textOf(each)) || each.isForFile()) {
         added.add(each);
       }
     }
+  }
+
+  /** A comment in the values of a chart is not in its output. */
+  private static List<Silences.Comment> commentsIn(Answers answers) {
+    String check = ChangeChecks.REGRESSION.name();
+    return Stream.concat(
+            new Silences(answers.wiring().repository()).allOf(check).stream(),
+            Silences.commentsIn(answers.revision().chartSources()).stream()
+                .filter(each -> each.check().equals(check)))
+        .toList();
   }
 
   private static List<String> textOf(Silences.Comment comment) {
@@ -40,9 +52,13 @@ final class Acceptance {
 
   /** The reason of a comment at an edit, or of one that names its file or what is lost. */
   Optional<Fact> reasonFor(Optional<Edit> edit, Loss loss) {
+    List<Edit> causes =
+        edit.stream()
+            .flatMap(each -> Stream.concat(Stream.of(each), chartEdits.behind(each).stream()))
+            .toList();
     return first(
         each ->
-            edit.filter(any -> accepts(each, any)).isPresent()
+            causes.stream().anyMatch(cause -> accepts(each, cause))
                 || each.subject().equals(loss.subject()));
   }
 
@@ -62,7 +78,7 @@ final class Acceptance {
 
   private static boolean accepts(Silences.Comment comment, Edit edit) {
     Origin place = comment.reason().origin();
-    return ("/" + edit.version().path()).endsWith("/" + comment.subject())
+    return ("/" + ChartEdits.pathOf(edit)).endsWith("/" + comment.subject())
         || comment.appliesTo(edit.describe().origin())
         || (comment.subject().isEmpty() && edit.covers(place));
   }

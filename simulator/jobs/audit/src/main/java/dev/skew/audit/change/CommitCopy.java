@@ -4,17 +4,20 @@ import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.source.SourceCode;
 import java.io.File;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Copies the files of a commit that an audit can read. A partial clone need not have the others.
+ * Copies the files of a commit that an audit can read. The others stay empty, so a partial clone
+ * need not have them.
  *
  * @param copy the directory to fill
  */
@@ -58,6 +61,19 @@ record CommitCopy(Git git, String commit, WorkTree copy) {
     checkOut(select(entries, each -> !isConfiguration(each.path) && isSupporting(each, charts)));
     Set<String> linked = missingTargetsOfLinks();
     checkOut(select(entries, each -> linked.contains(each.path)));
+    for (String unread :
+        select(entries, each -> !isConfiguration(each.path) && !isSupporting(each, charts))) {
+      createIfAbsent(unread);
+    }
+  }
+
+  /** A project can name a file that has to exist, such as a runbook. */
+  private void createIfAbsent(String path) throws IOException {
+    File file = new File(copy.root().toFile(), path);
+    File directory = Objects.requireNonNull(file.getParentFile());
+    if (!file.exists() && (directory.isDirectory() || directory.mkdirs())) {
+      new FileOutputStream(file).close();
+    }
   }
 
   private static boolean isConfiguration(String path) {

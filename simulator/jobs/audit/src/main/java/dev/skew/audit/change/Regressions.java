@@ -33,6 +33,7 @@ public final class Regressions {
   private final List<Edit> edits;
   private final Blame blame;
   private final Acceptance acceptance;
+  private final ChartEdits chartEdits;
 
   /**
    * The findings of the current revision, with those of the comparison.
@@ -50,7 +51,8 @@ public final class Regressions {
     this.comparison = new Comparison(before, now);
     this.edits = Edits.between(before.revision(), now.revision());
     this.blame = new Blame(comparison, edits, audit);
-    this.acceptance = new Acceptance(comparison);
+    this.chartEdits = new ChartEdits(before.revision(), now.revision());
+    this.acceptance = new Acceptance(comparison, chartEdits);
   }
 
   /** An earlier finding, with the names that its alerts have now. */
@@ -93,9 +95,13 @@ public final class Regressions {
             .toList();
     Result result = new Result(new ArrayList<>(findings), new ArrayList<>());
     if (blame.hasSuspects()) {
+      Map<Edit, List<Loss>> bySource = new LinkedHashMap<>();
       for (Blame.Cause cause : blame.causesOf(losses)) {
-        report(Optional.of(cause.edit()), cause.losses(), added, result);
+        bySource
+            .computeIfAbsent(chartEdits.sourceOf(cause.edit()), key -> new ArrayList<>())
+            .addAll(cause.losses());
       }
+      bySource.forEach((edit, same) -> report(Optional.of(edit), same, added, result));
     } else {
       report(Optional.empty(), losses, added, result);
     }
@@ -183,7 +189,7 @@ public final class Regressions {
     return first.place().equals(second.place()) && first.message().equals(second.message());
   }
 
-  private static AuditFinding finding(Optional<Edit> edit, List<Loss> all) {
+  private AuditFinding finding(Optional<Edit> edit, List<Loss> all) {
     List<Loss> regressions =
         all.stream().filter(each -> each.kind() == Loss.Kind.REGRESSION).toList();
     List<Loss> losses = regressions.isEmpty() ? all : regressions;
@@ -195,7 +201,8 @@ public final class Regressions {
             .or(() -> alerts.stream().map(AlertName::origin).findFirst())
             .orElse(Origin.ASSUMED);
     String subject =
-        edit.map(each -> FileNames.lastTwo(each.version().path())).orElse(losses.get(0).subject());
+        edit.map(each -> FileNames.lastTwo(ChartEdits.pathOf(each)))
+            .orElse(losses.get(0).subject());
     AuditFinding finding =
         regressions.isEmpty()
             ? ChangeChecks.NOT_COMPARED.note(
@@ -210,6 +217,11 @@ public final class Regressions {
     return finding
         .affecting(alerts)
         .because(cause.stream().toList())
+        .because(
+            edit.stream()
+                .flatMap(each -> chartEdits.behind(each).stream())
+                .map(Edit::describe)
+                .toList())
         .because(losses.stream().flatMap(each -> each.evidence().stream()).toList());
   }
 

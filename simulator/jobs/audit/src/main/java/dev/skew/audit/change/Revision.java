@@ -7,8 +7,17 @@ import dev.skew.monitoring.source.SourceCode;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The files to audit, as they are in one state of a repository. */
-public record Revision(List<RepositoryFile> files, SourceCode code, WorkTree tree) {
+/**
+ * The files to audit, as they are in one state of a repository.
+ *
+ * @param chartSources the templates and values in whose place the files have the output of Helm
+ */
+public record Revision(
+    List<RepositoryFile> files, List<RepositoryFile> chartSources, SourceCode code, WorkTree tree) {
+
+  public Revision(List<RepositoryFile> files, SourceCode code, WorkTree tree) {
+    this(files, List.of(), code, tree);
+  }
 
   String pathOf(Origin place) {
     return tree.pathOf(place.source());
@@ -23,7 +32,7 @@ public record Revision(List<RepositoryFile> files, SourceCode code, WorkTree tre
   }
 
   Revision withFiles(List<RepositoryFile> others) {
-    return new Revision(others, code, tree);
+    return new Revision(others, chartSources, code, tree);
   }
 
   /** A line of another revision, under the name that its file would have in this one. */

@@ -89,11 +89,14 @@ final class MissingTargets {
             Level.NOTE,
             "no job scrapes the program of the metrics " + family.prefix() + "_*",
             "scrape the application itself, for example with a ServiceMonitor",
-            List.of(
-                probe
-                    .job()
-                    .origin()
-                    .says("the job " + probe.job().name() + " only probes it from outside"))));
+            List.of(probesOnly(probe))));
+  }
+
+  static Fact probesOnly(Scrape probe) {
+    return probe
+        .job()
+        .origin()
+        .says("the job " + probe.job().name() + " only probes it from outside");
   }
 
   Presence unknown(SeriesRequest request) {

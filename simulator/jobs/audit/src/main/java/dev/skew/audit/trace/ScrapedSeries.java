@@ -55,6 +55,8 @@ public final class ScrapedSeries implements SeriesLookup {
   private final StateMetrics stateMetrics;
   private final OwnMetrics own;
   private final StockExporters stock;
+  private final UnscrapedPrograms unscraped;
+  private final ProbeLabels probes;
   private final List<PartialLabels> ofUnknownSource;
   private final boolean relabelsMetrics;
 
@@ -74,6 +76,8 @@ public final class ScrapedSeries implements SeriesLookup {
     this.places = new RulePlaces(wiring, server);
     this.scrapes = new Scrapes(server, new TargetPrograms(wiring.hosts()));
     this.missing = new MissingTargets(server, wiring, scrapes);
+    this.unscraped = new UnscrapedPrograms(server, wiring, scrapes);
+    this.probes = new ProbeLabels(scrapes, missing);
     this.exported = new ExportedMetrics(server, wiring, scrapes);
     this.stateMetrics = new StateMetrics(server, wiring);
     this.relabelsMetrics =
@@ -114,6 +118,10 @@ public final class ScrapedSeries implements SeriesLookup {
   @Override
   public Presence find(VectorSelector selector) {
     Sources best = sourcesOf(selector);
+    Optional<Presence> ofUnscraped = unscraped.check(selector.metric(), best);
+    if (ofUnscraped.isPresent()) {
+      return ofUnscraped.get();
+    }
     boolean doesNameMatter = relabelsMetrics || best.request().exporter().isPresent();
     Presence presence =
         found.computeIfAbsent(
@@ -122,6 +130,7 @@ public final class ScrapedSeries implements SeriesLookup {
     return presence.answer() == Answer.YES
         ? withoutExternalLabel(selector, best)
             .or(() -> withoutDroppedLabel(selector, best))
+            .or(() -> probes.check(selector, best))
             .or(() -> stateMetrics.check(selector.metric(), best.scrapes()))
             .or(() -> stock.checkAllowlist(selector))
             .or(() -> unknownToExporter(selector, best))

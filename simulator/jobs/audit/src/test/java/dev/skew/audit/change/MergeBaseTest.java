@@ -62,7 +62,8 @@ class MergeBaseTest {
             List.of(root),
             base ->
                 Stream.concat(read.stream(), unread.stream())
-                    .filter(name -> base.copyOf(root.resolve(name)).isPresent())
+                    .filter(
+                        name -> base.copyOf(root.resolve(name)).orElseThrow().toFile().length() > 0)
                     .toList());
 
     assertThat(copied).isEqualTo(read);

@@ -3,15 +3,18 @@ package dev.skew.audit.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.audit.Audit;
+import dev.skew.audit.ChangeAudit;
 import dev.skew.audit.Clusters;
 import dev.skew.audit.Outcome;
 import dev.skew.audit.Team;
 import dev.skew.audit.finding.AuditFinding;
 import dev.skew.audit.format.AuditDocument;
 import dev.skew.monitoring.repository.RepositoryFile;
+import dev.skew.monitoring.source.SourceCode;
 import dev.skew.runs.document.TerminalWriter;
 import dev.skew.testkit.Checkout;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -370,5 +373,32 @@ class RegressionsTest {
     return new Team(
         RepositoryFile.at(directory).stream()
             .collect(Collectors.toMap(RepositoryFile::path, each -> each.content().get())));
+  }
+
+  @Test
+  void aLossInTheOutputOfHelmIsShownAndAcceptedInTheValues() {
+    String monitor = ANY_TARGET.files().get("monitor.yaml");
+    Revision before = rendered(monitor, "monitor: true\n");
+    Revision off = rendered("", "monitor: false\n");
+    Revision accepted = rendered("", "monitor: false # skew ignore regression: intended\n");
+
+    assertThat(ChangeAudit.run("main", "abc", before, off).newDefects())
+        .singleElement()
+        .satisfies(finding -> assertThat(finding.place()).hasToString("chart/values.yaml:1"));
+    assertThat(ChangeAudit.run("main", "abc", before, accepted).newDefects()).isEmpty();
+  }
+
+  private static Revision rendered(String output, String values) {
+    List<RepositoryFile> files = new ArrayList<>();
+    ANY_TARGET
+        .without("monitor.yaml")
+        .adding("chart/Chart.yaml (rendered)", output)
+        .files()
+        .forEach((name, text) -> files.add(new RepositoryFile(name, "", () -> text)));
+    return new Revision(
+        files,
+        List.of(new RepositoryFile("chart/values.yaml", "", () -> values)),
+        SourceCode.none(),
+        new WorkTree(Path.of("").toAbsolutePath()));
   }
 }

@@ -128,7 +128,11 @@ public final class Validation {
       return;
     }
     if (schema.hasKeyInAnySection(name) || schema.hasAllKeysOf(program)) {
-      rejectKey(name, place, "check its name and its indentation");
+      boolean isHeader = name.equals("subject") && section.keys().containsKey("smarthost");
+      rejectKey(
+          name,
+          place,
+          isHeader ? "write it as Subject under headers" : "check its name and its indentation");
     } else {
       objections.add(
           Objection.Kind.UNINTERPRETED_KEY.at(

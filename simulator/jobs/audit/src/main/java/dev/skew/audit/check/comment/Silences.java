@@ -4,12 +4,14 @@ import dev.skew.audit.finding.AuditFinding;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.repository.Repository;
+import dev.skew.monitoring.repository.RepositoryFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -89,9 +91,22 @@ public final class Silences {
     return invalid;
   }
 
-  /** Goes upward, because a comment on a line of its own applies to the next line with content. */
+  /** The valid comments in files that are not audited themselves. */
+  public static List<Comment> commentsIn(List<RepositoryFile> files) {
+    return files.stream()
+        .flatMap(
+            each ->
+                parse(each.name(), each.text().orElse("").lines().toList(), place -> {}).stream())
+        .toList();
+  }
+
   private List<Comment> read(String file) {
-    List<String> lines = repository.linesOf(file);
+    return parse(file, repository.linesOf(file), invalid::add);
+  }
+
+  /** Goes upward, because a comment on a line of its own applies to the next line with content. */
+  private static List<Comment> parse(
+      String file, List<String> lines, Consumer<Origin> onIncomplete) {
     List<Comment> comments = new ArrayList<>();
     int contentLine = lines.size();
     for (int number = lines.size(); number >= 1; number--) {
@@ -105,7 +120,7 @@ public final class Silences {
       }
       Origin place = Origin.stated(file, number);
       if (comment.group(2).isEmpty() || comment.group(4).isEmpty()) {
-        invalid.add(place);
+        onIncomplete.accept(place);
       } else {
         comments.add(
             new Comment(

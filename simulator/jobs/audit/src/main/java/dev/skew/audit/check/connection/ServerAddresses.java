@@ -11,6 +11,7 @@ import dev.skew.monitoring.prometheus.RulePatterns;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.Manifest;
+import dev.skew.monitoring.repository.Subject;
 import dev.skew.monitoring.scrape.Address;
 import dev.skew.monitoring.scrape.ScrapeConfigReader;
 import dev.skew.monitoring.scrape.Target;
@@ -26,7 +27,11 @@ record ServerAddresses(Wiring wiring, PrometheusServer server) {
             server.targets().stream()
                 .map(target -> check(target).map(each -> each.breaking(target.part()))),
             server.alerting().alertmanagers().stream()
-                .map(target -> checkAlertmanager(target).map(each -> each.breaking(target.part()))),
+                .map(
+                    target ->
+                        checkAlertmanager(target)
+                            .map(each -> each.breaking(target.part()))
+                            .or(() -> checkDeployed(target))),
             endpoints()
                 .map(
                     endpoint ->
@@ -92,6 +97,28 @@ record ServerAddresses(Wiring wiring, PrometheusServer server) {
         .or(() -> checkOwnPort(target))
         .or(() -> checkPathPrefix(target))
         .or(() -> checkProtocol(target));
+  }
+
+  /** Another repository can deploy the Service, so this is a note that breaks nothing. */
+  private Optional<AuditFinding> checkDeployed(Target target) {
+    boolean mayBeDeployed =
+        server.container().flatMap(Container::workload).isEmpty()
+            || !wiring.routers().isEmpty()
+            || wiring.repository().releases().stream()
+                .anyMatch(each -> each.chart().matches("(?i).*(alert|prom|monitor|metrics).*"))
+            || wiring.firstUnread(Subject.DEPLOYMENT).isPresent();
+    return target
+        .address()
+        .filter(each -> !mayBeDeployed && !each.isLoopback())
+        .map(Address::host)
+        .filter(host -> host.matches("[a-z][a-z0-9-]*") && wiring.cluster().named(host).isEmpty())
+        .map(
+            host ->
+                ConnectionChecks.WRONG_ADDRESS.note(
+                    target.origin(),
+                    "these files deploy Prometheus, but no Service %s to get its alerts"
+                        .formatted(host),
+                    "deploy an Alertmanager with that Service, or also pass the files that do"));
   }
 
   private Optional<AuditFinding> checkProtocol(Target target) {

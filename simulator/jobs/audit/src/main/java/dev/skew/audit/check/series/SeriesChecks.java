@@ -15,7 +15,7 @@ public final class SeriesChecks {
               CheckInfo.of(
                   "not-scraped",
                   List.of(Stage.SCRAPE),
-                  "A selector that no target satisfies, or a metric of a common exporter that no job scrapes. A blackbox probe supplies only the metrics `probe_*`.")),
+                  "A selector that no target satisfies, a metric of a common exporter that no job scrapes, or a metric that is named after a workload that no job scrapes. A blackbox probe supplies only the metrics `probe_*`, and `probe_success` has only the labels of the probed target.")),
           new MissingSeriesCheck(
               Presence.Cause.NOT_EXPORTED,
               CheckInfo.of(
