@@ -99,6 +99,25 @@ class CompleteFindingsTest {
   }
 
   @Test
+  void theChartOfAnUnscrapedReleaseMayCreateAMonitor() {
+    String release =
+        """
+        apiVersion: helm.toolkit.fluxcd.io/v2
+        kind: HelmRelease
+        metadata: { name: billing, namespace: store }
+        spec: { chart: { spec: { chart: billing } } }
+        """;
+    Outcome outcome =
+        Clusters.WITH_OPERATOR
+            .replacing("up{job=\"checkout\"}", "billing_queue_length")
+            .adding("billing.yaml", release)
+            .outcome();
+
+    assertThat(outcome.path("Down").isWired()).isEqualTo(Answer.UNKNOWN);
+    assertThat(outcome.messagesOf("not-scraped")).isEmpty();
+  }
+
+  @Test
   void aServiceThatPushesItsMetricsNeedsNoJob() {
     Team team =
         Team.alertingOn("mailer_queue_length > 1")

@@ -2,6 +2,8 @@ package dev.skew.audit.trace;
 
 import dev.skew.audit.finding.Level;
 import dev.skew.monitoring.Wiring;
+import dev.skew.monitoring.evidence.Conclusion;
+import dev.skew.monitoring.evidence.Doubt;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Spellings;
@@ -88,7 +90,17 @@ final class UnscrapedPrograms {
     return unscraped().stream()
         .filter(each -> each.isNamedIn(metric) && !each.namesGateway())
         .findFirst()
-        .map(program -> missing(program, best));
+        .map(program -> program.isStated ? missing(program, best) : leftToChart(program));
+  }
+
+  private static Presence leftToChart(Deployed release) {
+    return Presence.of(
+        Conclusion.unknown(
+            Doubt.OUTSIDE_TARGETS,
+            release.origin.says(
+                "nothing scrapes the release "
+                    + release.name
+                    + ", unless its chart creates a monitor")));
   }
 
   private static boolean mayReachAnyProgram(Scrape scrape) {
@@ -98,8 +110,7 @@ final class UnscrapedPrograms {
   /** Another application that is scraped can have a metric about this one. */
   private Presence missing(Deployed program, Sources best) {
     boolean isShown =
-        program.isStated
-            && !best.areFound()
+        !best.areFound()
             && wiring.firstUnread(Subject.MONITORS).isEmpty()
             && wiring.firstUnread(Subject.PROMETHEUS).isEmpty();
     List<Fact> evidence = new ArrayList<>();
