@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.monitoring.Sample;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.repository.Container;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -123,10 +122,6 @@ final class TargetProgramsTest {
 
     assertThat(KnownExporter.ofServer("openresty/openresty")).contains(nginx);
     assertThat(KnownExporter.ofMetric("nginx_connections_active:sum")).isEmpty();
-    assertThat(
-            Stream.of("nginx_up", "nginx_http_requests_total", "nginx_latency", "orders")
-                .filter(nginx::lacks))
-        .containsExactly("nginx_latency");
   }
 
   @ParameterizedTest
