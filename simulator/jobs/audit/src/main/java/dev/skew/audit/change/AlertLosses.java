@@ -1,6 +1,5 @@
 package dev.skew.audit.change;
 
-import dev.skew.audit.finding.AlertName;
 import dev.skew.audit.finding.Stage;
 import dev.skew.audit.trace.RoutedAlert;
 import dev.skew.audit.trace.Trace;
@@ -12,12 +11,16 @@ import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.routing.Integration;
 import dev.skew.monitoring.routing.Router;
 import dev.skew.observe.pager.PagingPolicy;
+import dev.skew.observe.promql.Durations;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds out whether an alert gets a worse answer at some stage, or loses its pager. */
-record AlertLosses(Comparison.Passage passage) {
+record AlertLosses(Comparison comparison, Comparison.Passage passage) {
+  private static final long HOUR_MILLIS = 3_600_000;
+  private static final int MUCH_LONGER = 10;
 
   /** These doubts say that Skew cannot read something, and not that it is missing. */
   private static final List<Doubt> UNREADABLE =
@@ -35,7 +38,7 @@ record AlertLosses(Comparison.Passage passage) {
   Optional<Loss> find() {
     if (passage.now().isEmpty()) {
       return Optional.of(
-          loss(
+          passage.loss(
               Loss.Kind.REGRESSION,
               "takes " + Loss.ALERTS + " from one of the servers",
               Stage.LOAD,
@@ -46,17 +49,51 @@ record AlertLosses(Comparison.Passage passage) {
         .filter(stage -> now.at(stage).answer().compareTo(passage.before().at(stage).answer()) < 0)
         .findFirst()
         .map(stage -> worseAt(stage, now.at(stage)))
-        .or(() -> lostReceiver(now.trace()));
+        .or(() -> lostReceiver(now.trace()))
+        .or(() -> withSameAnswers(now));
+  }
+
+  /** The worst loss that the answers do not show, because they rest on assumptions. */
+  private Optional<Loss> withSameAnswers(Answers.Way now) {
+    return Stream.of(
+            new LostObjects(comparison, passage).find(),
+            new ReplacedMetrics(comparison, passage, now).find(),
+            new ComposeProfiles(comparison, passage, now).find(),
+            longerWait(now.trace()))
+        .flatMap(Optional::stream)
+        .min(Comparator.comparing(Loss::kind));
+  }
+
+  private Optional<Loss> longerWait(Trace now) {
+    long before = passage.before().trace().rule().forMillis();
+    long wait = now.rule().forMillis();
+    if (wait < HOUR_MILLIS
+        || wait / MUCH_LONGER < before
+        || !PagingPolicy.isUrgent(PagingPolicy.severityOf(now.rule()))) {
+      return Optional.empty();
+    }
+    String effect =
+        "makes %s of urgent severity wait %s instead of %s"
+            .formatted(Loss.ALERTS, Durations.format(wait), Durations.format(before));
+    return Optional.of(passage.loss(Loss.Kind.DELAY, effect, Stage.MATCH, List.of()));
+  }
+
+  /** Whether a job that the change gives a service discovery may find the same targets. */
+  private boolean gainsDiscovery() {
+    return passage.now().stream()
+        .flatMap(way -> way.trace().server().jobs().stream())
+        .anyMatch(job -> new Discovery(job).isNewTo(passage.before().trace().server()));
   }
 
   private Loss worseAt(Stage stage, Conclusion now) {
     List<Fact> evidence = now.evidence().stream().filter(each -> !each.isAssumed()).toList();
-    boolean readsOtherSeries =
+    boolean mayHaveOtherSource =
         now.doubt().filter(each -> each != Doubt.SUSPECTED_DEFECT).isPresent()
             && stage == Stage.SCRAPE
-            && !passage.earlier().metrics().containsAll(passage.current().metrics());
+            && (!passage.earlier().metrics().containsAll(passage.current().metrics())
+                || gainsDiscovery());
     boolean isUndecided =
-        readsOtherSeries || (isUnreadable(now) && passage.before().isWired() != Answer.YES);
+        mayHaveOtherSource || (isUnreadable(now) && passage.before().isWired() != Answer.YES);
     String effect =
         now.doubt()
             .filter(each -> each != Doubt.SUSPECTED_DEFECT)
@@ -66,7 +103,8 @@ record AlertLosses(Comparison.Passage passage) {
                     + Loss.ALERTS
                     + " from "
                     + goalOf(stage));
-    return loss(isUndecided ? Loss.Kind.UNDECIDED : Loss.Kind.REGRESSION, effect, stage, evidence);
+    return passage.loss(
+        isUndecided ? Loss.Kind.UNDECIDED : Loss.Kind.REGRESSION, effect, stage, evidence);
   }
 
   private static String goalOf(Stage stage) {
@@ -96,7 +134,7 @@ record AlertLosses(Comparison.Passage passage) {
                       "the route now leads to "
                           + (reached.isEmpty() ? "no one" : Listing.of(reached, 3)));
           return Optional.of(
-              loss(Loss.Kind.REGRESSION, effect.get(), Stage.DELIVER, List.of(route)));
+              passage.loss(Loss.Kind.REGRESSION, effect.get(), Stage.DELIVER, List.of(route)));
         }
       }
     }
@@ -152,18 +190,5 @@ record AlertLosses(Comparison.Passage passage) {
 
   private static List<String> integrationsOf(Router router, String receiver) {
     return router.integrationsOf(receiver).stream().map(Integration::list).toList();
-  }
-
-  private Loss loss(Loss.Kind kind, String effect, Stage stage, List<Fact> evidence) {
-    AlertName alert = passage.current().name();
-    return new Loss(
-        kind,
-        effect,
-        alert.name(),
-        List.of(alert),
-        List.of(),
-        evidence,
-        Places.linesOf(passage.before(), stage).toList(),
-        passage.now().stream().flatMap(way -> Places.linesOf(way, stage)).toList());
   }
 }

@@ -69,7 +69,7 @@ final class Blame {
       return edits.get(0);
     }
     List<Edit> suspects = suspectsOf(loss);
-    if (loss.kind() == Loss.Kind.UNDECIDED || deletesFileOf(suspects.get(0), loss)) {
+    if (loss.kind() != Loss.Kind.REGRESSION || deletesFileOf(suspects.get(0), loss)) {
       return suspects.get(0);
     }
     Stream<Edit> candidates =

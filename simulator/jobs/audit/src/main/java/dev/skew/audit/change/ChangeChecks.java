@@ -11,7 +11,7 @@ public final class ChangeChecks {
       CheckInfo.of(
           "regression",
           List.of(Stage.values()),
-          "With [`--since`](../alerts/ci.md#judge-only-what-a-change-adds): an edit after which an alert is no longer wired, loses one of its jobs or misses its pager, or after which a workload is no longer scraped.");
+          "With [`--since`](../alerts/ci.md#judge-only-what-a-change-adds): an edit after which an alert is no longer wired, loses one of its jobs, loses a label or an object that it selects, or misses its pager, or after which a workload is no longer scraped.");
 
   static final CheckInfo NOT_COMPARED =
       CheckInfo.of(
@@ -19,7 +19,13 @@ public final class ChangeChecks {
           List.of(),
           "With `--since`: an edit whose effect the files do not show, such as one in an unrendered template, or a job's new path or port.");
 
-  public static final List<CheckInfo> ALL = List.of(REGRESSION, NOT_COMPARED);
+  static final CheckInfo DELAYED_PAGE =
+      CheckInfo.of(
+          "delayed-page",
+          List.of(),
+          "With `--since`: an urgent alert whose `for` grows at least tenfold, to an hour or more.");
+
+  public static final List<CheckInfo> ALL = List.of(REGRESSION, NOT_COMPARED, DELAYED_PAGE);
 
   private ChangeChecks() {}
 

@@ -1,5 +1,8 @@
 package dev.skew.audit.change;
 
+import dev.skew.audit.finding.AlertName;
+import dev.skew.audit.finding.Stage;
+import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.repository.FileNames;
@@ -22,10 +25,22 @@ final class Comparison {
 
   /** The way of an alert through one server before a change, and the way that takes its place. */
   record Passage(
-      Answers.Alert earlier,
-      Answers.Alert current,
-      Answers.Way before,
-      Optional<Answers.Way> now) {}
+      Answers.Alert earlier, Answers.Alert current, Answers.Way before, Optional<Answers.Way> now) {
+
+    /** A loss of this alert, which depends on the lines of one stage. */
+    Loss loss(Loss.Kind kind, String effect, Stage stage, List<Fact> evidence) {
+      AlertName alert = current.name();
+      return new Loss(
+          kind,
+          effect,
+          alert.name(),
+          List.of(alert),
+          List.of(),
+          evidence,
+          Places.linesOf(before, stage).toList(),
+          now.stream().flatMap(way -> Places.linesOf(way, stage)).toList());
+    }
+  }
 
   Comparison(Answers before, Answers now) {
     this.before = before;
@@ -183,7 +198,7 @@ final class Comparison {
     List<Passage> passages = passages();
     return Stream.of(
             new ScrapeLosses(this, passages).all().stream(),
-            passages.stream().flatMap(each -> new AlertLosses(each).find().stream()),
+            passages.stream().flatMap(each -> new AlertLosses(this, each).find().stream()),
             new RoleLosses(this).all().stream(),
             new RemovedRules(this).all().stream())
         .flatMap(each -> each)

@@ -1,6 +1,7 @@
 package dev.skew.audit.change;
 
 import dev.skew.audit.trace.Reliance;
+import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Conclusion;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Part;
@@ -132,16 +133,52 @@ record Feed(
         .isPresent();
   }
 
-  /** The ports in the addresses that the job lists. */
+  /** Whether a service discovery whose results the files do not list gives it its targets. */
+  boolean hasUnlistedTargets() {
+    return targets.stream().allMatch(Discovery::standsForAll)
+        && !new Discovery(job).mechanisms().isEmpty();
+  }
+
+  List<Optional<String>> jobLabels() {
+    return targets.stream().map(each -> each.labels().value("job")).distinct().toList();
+  }
+
+  /** The ports in the addresses that the job lists or looks up. */
   List<String> ports() {
     return targets.stream()
         .filter(each -> each.workload().isEmpty())
-        .flatMap(each -> each.address().stream())
+        .flatMap(
+            each ->
+                Discovery.standsForAll(each)
+                    ? new Discovery(job).lookups().stream()
+                    : each.address().stream())
         .map(Address::port)
         .filter(port -> !port.isEmpty())
         .distinct()
         .sorted()
         .toList();
+  }
+
+  /**
+   * Whether a job works as far as is known, with a host that DNS or a variable can lead anywhere.
+   */
+  boolean hasAddressOutside() {
+    return workload.isEmpty()
+        && works.answer() == Answer.YES
+        && targets.stream()
+            .anyMatch(
+                each ->
+                    each.address()
+                        .map(
+                            address ->
+                                address.isLoopback()
+                                    || (address.host().contains(".")
+                                        && !address.host().contains(".svc")))
+                        .orElseGet(
+                            () ->
+                                job.settings()
+                                    .filter(settings -> settings.has("static_configs"))
+                                    .isPresent()));
   }
 
   /** What the job asks for, apart from the host. */

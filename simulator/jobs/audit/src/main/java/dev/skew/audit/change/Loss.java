@@ -29,10 +29,12 @@ record Loss(
 
   static final String ALERTS = "{alerts}";
 
-  /** Whether the files show the loss. */
+  /** Whether the files show the loss, from the gravest kind to the mildest. */
   enum Kind {
     REGRESSION,
-    UNDECIDED
+    UNDECIDED,
+    /** The alert still notifies, but much later. */
+    DELAY
   }
 
   /** Whether another comparison with the same earlier revision has found this loss too. */

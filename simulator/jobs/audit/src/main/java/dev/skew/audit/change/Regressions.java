@@ -190,9 +190,8 @@ public final class Regressions {
   }
 
   private AuditFinding finding(Optional<Edit> edit, List<Loss> all) {
-    List<Loss> regressions =
-        all.stream().filter(each -> each.kind() == Loss.Kind.REGRESSION).toList();
-    List<Loss> losses = regressions.isEmpty() ? all : regressions;
+    Loss.Kind gravest = Collections.min(all.stream().map(Loss::kind).toList());
+    List<Loss> losses = all.stream().filter(each -> each.kind() == gravest).toList();
     List<AlertName> alerts = losses.stream().flatMap(each -> each.alerts().stream()).toList();
     Optional<Fact> cause = edit.map(Edit::describe);
     Origin place =
@@ -204,16 +203,22 @@ public final class Regressions {
         edit.map(each -> FileNames.lastTwo(ChartEdits.pathOf(each)))
             .orElse(losses.get(0).subject());
     AuditFinding finding =
-        regressions.isEmpty()
-            ? ChangeChecks.NOT_COMPARED.note(
-                place,
-                messageOf(losses),
-                "after the deployment, run skew audit with the address of the server")
-            : ChangeChecks.REGRESSION.warning(
-                place,
-                messageOf(losses),
-                "%s; if the change is intended, add the comment # skew ignore regression %s: REASON"
-                    .formatted(UNDO, subject));
+        switch (gravest) {
+          case UNDECIDED ->
+              ChangeChecks.NOT_COMPARED.note(
+                  place,
+                  messageOf(losses),
+                  "after the deployment, run skew audit with the address of the server");
+          case DELAY ->
+              ChangeChecks.DELAYED_PAGE.note(
+                  place, messageOf(losses), "check the value and the unit of for");
+          case REGRESSION ->
+              ChangeChecks.REGRESSION.warning(
+                  place,
+                  messageOf(losses),
+                  "%s; if the change is intended, add the comment # skew ignore regression %s: REASON"
+                      .formatted(UNDO, subject));
+        };
     return finding
         .affecting(alerts)
         .because(cause.stream().toList())

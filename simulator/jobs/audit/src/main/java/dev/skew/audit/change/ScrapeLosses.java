@@ -15,7 +15,9 @@ import dev.skew.observe.promql.Expr.VectorSelector;
 import dev.skew.observe.promql.PromqlEngine;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -109,6 +111,7 @@ final class ScrapeLosses {
     Optional<Feed> successor = feeds.successorOf(feed);
     if (successor.filter(each -> worksAsWell(each, feed)).isPresent()) {
       return lostReaders(feed, successor.get())
+          .or(() -> lostLabel(feed, successor.get()))
           .or(() -> lostTarget(feed, successor.get()))
           .or(() -> otherEndpoint(feed, successor.get()));
     }
@@ -140,7 +143,7 @@ final class ScrapeLosses {
         sameJob
             .filter(
                 each ->
-                    feeds.isAdded(each) && each.workload().isEmpty() && !hasAddressOutside(each))
+                    feeds.isAdded(each) && each.workload().isEmpty() && !each.hasAddressOutside())
             .isPresent();
     return (deprived.isEmpty() || (workload.isEmpty() && !isLeftBehind))
         ? Optional.empty()
@@ -221,11 +224,18 @@ final class ScrapeLosses {
 
   private Loss unscraped(
       Feed feed, Workloads.Workload workload, Optional<Feed> sameJob, List<Reader> deprived) {
-    if (sameJob.filter(each -> feeds.isAdded(each) && hasAddressOutside(each)).isPresent()) {
+    if (sameJob.filter(each -> feeds.isAdded(each) && each.hasAddressOutside()).isPresent()) {
       String effect =
           "points the job %s at an address that may not be that of %s"
               .formatted(feed.job().name(), workload);
       return loss(Loss.Kind.UNDECIDED, effect, feed, sameJob, deprived);
+    }
+    Optional<Feed> discovering = discovering(feed, workload);
+    if (discovering.isPresent()) {
+      String effect =
+          "leaves it to the service discovery of the job %s to find %s"
+              .formatted(discovering.get().job().name(), workload);
+      return loss(Loss.Kind.UNDECIDED, effect, feed, discovering, deprived);
     }
     boolean isSuspected =
         feeds.successorOf(feed).filter(each -> each.works().isPossible()).isPresent();
@@ -239,27 +249,17 @@ final class ScrapeLosses {
     return loss(Loss.Kind.REGRESSION, effect, feed, sameJob, deprived);
   }
 
-  /**
-   * Whether a job works as far as is known, with a host that DNS or a variable can lead anywhere.
-   */
-  private static boolean hasAddressOutside(Feed feed) {
-    return feed.workload().isEmpty()
-        && feed.works().answer() == Answer.YES
-        && feed.targets().stream()
-            .anyMatch(
-                each ->
-                    each.address()
-                        .map(
-                            address ->
-                                address.isLoopback()
-                                    || (address.host().contains(".")
-                                        && !address.host().contains(".svc")))
-                        .orElseGet(
-                            () ->
-                                feed.job()
-                                    .settings()
-                                    .filter(job -> job.has("static_configs"))
-                                    .isPresent()));
+  /** A job whose service discovery may have taken over a workload. */
+  private Optional<Feed> discovering(Feed feed, Workloads.Workload workload) {
+    return onServerOf(feed)
+        .filter(each -> worksAsWell(each, feed))
+        .filter(
+            each -> {
+              Discovery discovery = new Discovery(each.job());
+              return (discovery.isOpen() && discovery.isNewTo(feed.server()))
+                  || discovery.readsLabelsOf(workload);
+            })
+        .findFirst();
   }
 
   /** Whether the change also removes a workload or an alert that an outside job seems to be for. */
@@ -282,17 +282,45 @@ final class ScrapeLosses {
 
   /** The alerts that the job no longer supplies, although it still runs. */
   private Optional<Loss> lostReaders(Feed feed, Feed successor) {
+    // An alert that also has listed targets is not said to rely on discovered ones.
+    boolean isFoundAgain =
+        successor.hasUnlistedTargets()
+            && (successor.jobLabels().equals(feed.jobLabels())
+                || successor.jobLabels().contains(Optional.<String>empty()));
     List<Reader> deprived =
         deprivedReaders(
             feed,
             reader ->
-                (feed.isAmong(reader.before.meant()) && !successor.isAmong(reader.now.possible()))
+                (!isFoundAgain
+                        && feed.isAmong(reader.before.meant())
+                        && !successor.isAmong(reader.now.possible()))
                     || (feed.isAmong(reader.before.possible())
                         && reader.passage.current().metrics().stream()
                             .anyMatch(metric -> successor.drops(metric) && !feed.drops(metric))));
     return deprived.isEmpty()
         ? Optional.empty()
         : Optional.of(lostJob(feed, Optional.of(successor), deprived));
+  }
+
+  /** The alerts that select a label which the job no longer gives its series. */
+  private Optional<Loss> lostLabel(Feed feed, Feed successor) {
+    LostLabels labels = new LostLabels(feed, successor, comparison.now().wiring().hosts());
+    Map<LostLabels.Lost, List<Reader>> deprived = new LinkedHashMap<>();
+    for (Reader reader : deprivedReaders(feed, each -> feed.isAmong(each.before.possible()))) {
+      labels
+          .of(reader.passage)
+          .ifPresent(lost -> deprived.computeIfAbsent(lost, key -> new ArrayList<>()).add(reader));
+    }
+    return deprived.entrySet().stream()
+        .map(
+            each -> {
+              String effect =
+                  "takes the label %s, which is selected by %s, from the job %s"
+                      .formatted(each.getKey().label(), Loss.ALERTS, successor.job().name());
+              return loss(
+                  each.getKey().kind(), effect, feed, Optional.of(successor), each.getValue());
+            })
+        .min(Comparator.comparing(Loss::kind));
   }
 
   /** The readers that lose a feed, and for which the change adds no other. */
@@ -317,6 +345,9 @@ final class ScrapeLosses {
 
   /** A host that another job still watches has not been retired together with its target. */
   private Optional<Loss> lostTarget(Feed feed, Feed successor) {
+    if (new Discovery(successor.job()).isNewTo(feed.server())) {
+      return Optional.empty(); // the discovery may find what the list had
+    }
     List<Loss> losses = new ArrayList<>();
     for (RemovedTarget removed :
         RemovedTarget.between(feed, successor, onServerOf(feed).toList())) {

@@ -144,7 +144,16 @@ final class Workloads {
     return target
         .address()
         .map(address -> at(address, server))
-        .orElseGet(() -> installedAs(job, target));
+        .orElseGet(
+            () ->
+                Discovery.standsForAll(target)
+                    ? lookedUpBy(job, server)
+                    : installedAs(job, target));
+  }
+
+  private List<Workload> lookedUpBy(ScrapeConfig job, PrometheusServer server) {
+    return new Discovery(job)
+        .lookups().stream().flatMap(each -> at(each, server).stream()).distinct().toList();
   }
 
   /** The Compose files of other environments can have a service of the same name. */

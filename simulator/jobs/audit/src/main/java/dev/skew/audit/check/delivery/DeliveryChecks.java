@@ -21,7 +21,7 @@ public final class DeliveryChecks {
       CheckInfo.of(
           "not-delivered",
           List.of(Stage.DELIVER),
-          "An alert that fires, but is lost or held up on its way. Examples are a receiver without an integration, a missing `namespace` label that an AlertmanagerConfig needs, a route that is always muted or was active only in past years, and a [template](../alerts/audit.md#templates-of-receivers) that fails.");
+          "An alert that fires, but is lost or held up on its way. Examples are a receiver without an integration, a missing `namespace` label that an AlertmanagerConfig needs, a route that is always muted or was active only in past years, a `severity` that PagerDuty refuses, and a [template](../alerts/audit.md#templates-of-receivers) that fails.");
 
   public static final List<Check> ALL =
       List.of(

@@ -30,6 +30,7 @@ record NotDeliveredCheck(CheckInfo info) implements Check {
                         new LostAlerts(info, tree).findings(),
                         muted(tree.router()),
                         delayed(tree),
+                        new RefusedEvents(info, tree.router()).findings(),
                         new BrokenTemplates(
                                 info,
                                 tree,

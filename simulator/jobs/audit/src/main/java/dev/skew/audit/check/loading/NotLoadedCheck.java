@@ -9,12 +9,16 @@ import dev.skew.audit.trace.PlacedUnit;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
+import dev.skew.monitoring.operator.OperatorSelection;
+import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.prometheus.RulePatterns;
 import dev.skew.monitoring.repository.AnsibleRoles;
+import dev.skew.monitoring.repository.Manifest;
 import dev.skew.monitoring.ruler.RemoteRuler;
 import dev.skew.monitoring.rules.RuleUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Reports the rules that reach no server. */
 record NotLoadedCheck(CheckInfo info) implements Check {
@@ -62,12 +66,33 @@ record NotLoadedCheck(CheckInfo info) implements Check {
   }
 
   private AuditFinding leftOut(PlacedUnit placed, Wiring wiring) {
+    Level level = placed.isLoaded().isPossible() ? Level.NOTE : Level.ERROR;
+    Optional<OperatorSelection> stopped =
+        placed.unit().resource().flatMap(each -> stoppedServerOf(each, wiring));
+    if (stopped.isPresent()) {
+      return info.at(
+              stopped.get().spec().originAt("replicas"),
+              level,
+              "the %s has no replicas, so nothing evaluates its rules"
+                  .formatted(stopped.get().manifest()),
+              "set replicas to 1 or more")
+          .breaking(placed.unit().part());
+    }
     RemoteRuler.Omission omission =
         wiring.omissionOf(placed.unit()).orElseGet(() -> usualOmission(placed.unit(), wiring));
-    Level level = placed.isLoaded().isPossible() ? Level.NOTE : Level.ERROR;
     return info.at(placed.unit().file().origin(), level, omission.message(), omission.fix())
         .breaking(placed.unit().part())
         .because(placed.isLoaded().evidence());
+  }
+
+  /** A server that would load a resource if it had replicas. */
+  private static Optional<OperatorSelection> stoppedServerOf(Manifest resource, Wiring wiring) {
+    return wiring.servers().stream()
+        .map(PrometheusServer::rules)
+        .filter(OperatorSelection.class::isInstance)
+        .map(OperatorSelection.class::cast)
+        .filter(each -> !each.isStarted().isPossible() && each.selects(resource).isPossible())
+        .findFirst();
   }
 
   private static RemoteRuler.Omission usualOmission(RuleUnit unit, Wiring wiring) {
