@@ -33,7 +33,7 @@ final class Selectors {
     return List.copyOf(found.values());
   }
 
-  /** Those that a change leaves as they are. */
+  /** The selectors that a change leaves as they are. */
   static List<VectorSelector> keptIn(Comparison.Passage passage) {
     List<String> current =
         passage.now().stream().flatMap(way -> of(way).stream()).map(PromqlEngine::format).toList();
