@@ -55,10 +55,7 @@ final class FrontEnds {
         .sorted(Comparator.comparing(route -> !ingresses.isProbed(hostOf(route))))
         .forEach(route -> add(route, stated));
     if (ingresses.all().isEmpty()) {
-      infer(stated);
-      if (inventory.components().stream().anyMatch(ScrapeMatcher::isController)) {
-        ingresses.all().forEach(each -> each.isAdded = false);
-      }
+      infer(stated, inventory.components().stream().anyMatch(ScrapeMatcher::isController));
     } else {
       assumeCalleesOfOnlyBackend();
     }
@@ -163,7 +160,8 @@ final class FrontEnds {
     }
   }
 
-  private void infer(Dependencies stated) {
+  /** The ingress stands for a deployed controller and gets its metrics, so no proxy replaces it. */
+  private void infer(Dependencies stated, boolean hasController) {
     List<Node> fronts = ranked(candidates(stated));
     // A gateway that states no call finds its backends at run time, although they publish ports.
     if (isGateway(fronts.get(0)) && statesNoCall(fronts.get(0)) && !fronts.get(0).isEntry) {
@@ -173,7 +171,8 @@ final class FrontEnds {
     Node first = fronts.get(0);
     List<Node> backends = new ArrayList<>(fronts);
     Node ingress;
-    if (first.is(Product.Kind.PROXY)
+    if (!hasController
+        && first.is(Product.Kind.PROXY)
         && !backendsOf(first).isEmpty()
         && nodes.callersOf(first).isEmpty()) {
       ingress = first;
@@ -183,7 +182,7 @@ final class FrontEnds {
       ingresses.promote(first);
     } else {
       ingress = ingresses.create("");
-      ingress.isAdded = true;
+      ingress.isAdded = !hasController;
     }
     backends.forEach(each -> route(ingress, "/", each, ""));
     if (backends.size() > 1) {

@@ -1,7 +1,6 @@
 package dev.skew.setup.draft;
 
 import dev.skew.monitoring.prometheus.PrometheusServer;
-import dev.skew.monitoring.prometheus.RulePatterns;
 import dev.skew.monitoring.scrape.KnownExporter;
 import dev.skew.monitoring.scrape.Sighting;
 import dev.skew.monitoring.scrape.TargetPrograms;
@@ -60,7 +59,7 @@ final class StatedScrapes {
   static Optional<StatedScrapes> choose(MonitoringSources inputs, ScrapeMatcher matcher) {
     boolean isInCluster = matcher.nodes().all().stream().anyMatch(Node::isHosted);
     return inputs.servers().stream()
-        .filter(each -> !each.jobs().isEmpty() && mayRun(each, isInCluster))
+        .filter(each -> !each.jobs().isEmpty() && MonitoringSources.mayRun(each, isInCluster))
         .map(each -> new StatedScrapes(each, matcher, inputs))
         .filter(each -> each.matches() > 0 || each.server.container().isPresent())
         .min(
@@ -74,15 +73,6 @@ final class StatedScrapes {
                             .map(own -> inputs.rank(own.origin()))
                             .orElse(Integer.MAX_VALUE))
                 .thenComparing(each -> -each.matches()));
-  }
-
-  /** A Prometheus of a Compose project says nothing about a cluster, and the reverse. */
-  private static boolean mayRun(PrometheusServer server, boolean isInCluster) {
-    boolean isOperated = !server.isRunning() && !(server.rules() instanceof RulePatterns);
-    return server
-        .container()
-        .map(each -> each.network().isEmpty() == isInCluster)
-        .orElse(isInCluster || !isOperated);
   }
 
   private int matches() {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
  * environment.
  */
 public final class AlertingChoice {
+  private static final String OTHER_RULES = "The rules of other environments";
+
   private final MonitoringSources monitoring;
   private final NamespaceVariables variables;
   private final Notes notes;
@@ -92,15 +95,22 @@ public final class AlertingChoice {
    * Adds the other rules of an environment, and reads all. Call it once, after all other inputs.
    *
    * @param alternatives the names of files that deploy the system in another way
-   * @return the number of files that it added
+   * @param isForeign whether the file of a name has the rules of another platform
+   * @return the change in the number of files
    */
-  int settleRules(String environment, Set<String> alternatives) throws BadFileException {
+  int settleRules(String environment, Set<String> alternatives, Predicate<String> isForeign)
+      throws BadFileException {
     int before = chosenRules.size();
+    chosenRules.keySet().removeIf(isForeign);
     Set<String> deployed = new HashSet<>();
     for (SourceFile file : chosenRules.values()) {
       deployed.addAll(ruleNames(parse(file)));
     }
     for (FoundRules found : FoundRules.in(monitoring.wiring())) {
+      if (isForeign.test(found.file())) {
+        notes.omit(OTHER_RULES, found.file());
+        continue;
+      }
       boolean applies =
           chosenRules.containsKey(found.file())
               || (monitoring.appliesTo(environment, found.file())
@@ -138,7 +148,7 @@ public final class AlertingChoice {
               "name their files after --from, if they apply",
               found.file());
         } else {
-          notes.omit("The rules of other environments", found.file());
+          notes.omit(OTHER_RULES, found.file());
         }
       }
     } catch (BadFileException e) {

@@ -128,6 +128,7 @@ public final class ComposeProject implements ComposeFile.Opener<Scope> {
     } else {
       inventory.merge(service.component());
       service.routes().forEach(inventory::add);
+      TraefikFiles.routesOf(service, services.values()).forEach(inventory::add);
       if (service.restarts()) {
         inventory.addDockerRestart();
       }

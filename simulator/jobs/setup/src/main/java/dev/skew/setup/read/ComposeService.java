@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,6 +43,8 @@ final class ComposeService {
    */
   record Scope(SourceFile base, Variables variables) {}
 
+  private record ProjectMount(String source, SourceFile base) {}
+
   private final String name;
   private final String spelling;
   private final Notes notes;
@@ -52,6 +55,9 @@ final class ComposeService {
   private final Map<String, SourceLine> fileLines = new HashMap<>();
   private final Map<String, SourceLine> settingLines = new HashMap<>();
   private final Map<String, SourceLine> startOrders = new HashMap<>();
+
+  /** The mounts of files inside the project, by their targets. */
+  private final Map<String, ProjectMount> projectMounts = new LinkedHashMap<>();
 
   /** The merged entries of each attribute, whether it is a map, a list or a single value. */
   private final Map<String, Map<String, String>> attributes = new HashMap<>(); // never iterated
@@ -177,6 +183,9 @@ final class ComposeService {
   private void mount(ComposeMount mount, SourceFile base) {
     String source = mount.source();
     String target = mount.target();
+    if (mount.isRelative()) {
+      projectMounts.put(target, new ProjectMount(source, base));
+    }
     Map<String, SourceFile> files = Map.of();
     if (mount.isRelative() && NginxConfiguration.canBe(source, target)) {
       files = new TreeMap<>(base.filesAt(source));
@@ -379,6 +388,15 @@ final class ComposeService {
 
   private Stream<String> keys(String... names) {
     return Stream.of(names).flatMap(each -> attribute(each).keySet().stream());
+  }
+
+  /** The YAML files of the project that it mounts, alone or with their directory. */
+  List<SourceFile> mountedYaml() {
+    Predicate<String> isYaml = path -> path.matches(".*\\.ya?ml");
+    return projectMounts.values().stream()
+        .flatMap(each -> each.base().filesAt(each.source(), isYaml).values().stream())
+        .filter(each -> isYaml.test(each.name()))
+        .toList();
   }
 
   /** The routes that its labels ask Traefik for. */

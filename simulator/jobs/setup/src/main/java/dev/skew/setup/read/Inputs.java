@@ -59,6 +59,9 @@ public final class Inputs {
   /** The Compose files that were found. Their rules count only if they give the workloads. */
   private final Set<String> alternatives = new HashSet<>();
 
+  /** The files that the user has named. Their rules count on any platform. */
+  private final Set<String> named = new HashSet<>();
+
   private final Unread unread = new Unread();
   private final Environments environments;
   private final Optional<Renderer> renderer;
@@ -111,6 +114,7 @@ public final class Inputs {
       throw new InitException(file.name() + ": " + TEMPLATE);
     }
     monitoring.add(file);
+    named.add(MonitoringSources.nameOf(file));
     if (Charts.isChart(file) || Kustomization.is(file)) {
       addAll(List.of(file));
     } else if (documents.isCompose(file)) {
@@ -248,11 +252,18 @@ public final class Inputs {
 
   /** Completes the rules and the routing. Call it once, after all other inputs. */
   public void settleAlerting() throws BadFileException {
-    if (Manifests.applications(objects.keySet()).isEmpty()) {
+    boolean isInCluster = !Manifests.applications(objects.keySet()).isEmpty();
+    if (!isInCluster) {
       composeFiles.forEach(each -> alternatives.remove(MonitoringSources.nameOf(each)));
     }
-    int added = alerting.settleRules(environment, alternatives);
-    if (added > 0) {
+    Set<String> foreign =
+        (isInCluster || !composeFiles.isEmpty())
+            ? monitoring.rulesOfOtherPlatform(isInCluster)
+            : Set.of();
+    int added =
+        alerting.settleRules(
+            environment, alternatives, file -> foreign.contains(file) && !named.contains(file));
+    if (added != 0) {
       counts.merge(InputKind.RULE_FILE, added, Integer::sum);
     }
     monitoring.servers().stream()

@@ -5,12 +5,15 @@ import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.input.FoundRules;
 import dev.skew.monitoring.prometheus.PrometheusServer;
+import dev.skew.monitoring.prometheus.RulePatterns;
 import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.RepositoryFile;
 import dev.skew.monitoring.ruler.RemoteRuler;
+import dev.skew.monitoring.rules.RuleUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -54,8 +57,7 @@ public final class MonitoringSources {
   }
 
   boolean hasRulesIn(SourceFile file) {
-    return wiring().units().stream()
-        .anyMatch(each -> each.file().origin().source().equals(nameOf(file)));
+    return wiring().units().stream().anyMatch(each -> fileOf(each).equals(nameOf(file)));
   }
 
   public Wiring wiring() {
@@ -74,6 +76,57 @@ public final class MonitoringSources {
             running.stream().map(RunningPrometheus::server), wiring().servers().stream())
         .filter(each -> !(each.rules() instanceof RemoteRuler))
         .toList();
+  }
+
+  /** A Prometheus of a Compose project says nothing about a cluster, and the reverse. */
+  public static boolean mayRun(PrometheusServer server, boolean isInCluster) {
+    boolean isOperated = !server.isRunning() && !(server.rules() instanceof RulePatterns);
+    return server
+        .container()
+        .map(each -> each.network().isEmpty() == isInCluster)
+        .orElse(isInCluster || !isOperated);
+  }
+
+  /**
+   * The files whose rules are for the other platform: those of a Compose project in the draft of a
+   * cluster, or the reverse. There are none unless the drafted platform loads rules of its own,
+   * because a script can give it the same files.
+   */
+  Set<String> rulesOfOtherPlatform(boolean isInCluster) {
+    List<PrometheusServer> own = serversOnlyOf(isInCluster);
+    List<PrometheusServer> others = serversOnlyOf(!isInCluster);
+    Set<String> loaded = filesWith(unit -> isLoadedByAny(own, unit));
+    if (loaded.isEmpty()) {
+      return Set.of();
+    }
+    return filesWith(
+        unit ->
+            !loaded.contains(fileOf(unit))
+                && (isLoadedByAny(others, unit)
+                    || (!isInCluster && unit.form() == RuleUnit.Form.RESOURCE)));
+  }
+
+  private List<PrometheusServer> serversOnlyOf(boolean isInCluster) {
+    return servers().stream()
+        .filter(each -> mayRun(each, isInCluster) && !mayRun(each, !isInCluster))
+        .toList();
+  }
+
+  private static boolean isLoadedByAny(List<PrometheusServer> servers, RuleUnit unit) {
+    return servers.stream()
+        .flatMap(each -> each.rules().loads(unit).stream())
+        .anyMatch(RulePatterns::isProven);
+  }
+
+  private Set<String> filesWith(Predicate<RuleUnit> test) {
+    return wiring().units().stream()
+        .filter(test)
+        .map(MonitoringSources::fileOf)
+        .collect(Collectors.toSet()); // never iterated
+  }
+
+  private static String fileOf(RuleUnit unit) {
+    return unit.file().origin().source();
   }
 
   /** The hosts that any of the servers probes. */

@@ -5,6 +5,7 @@ import dev.skew.rehearse.init.SourceLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** An input file, through which a reader reaches the files that it refers to. */
 public interface SourceFile {
@@ -39,11 +40,16 @@ public interface SourceFile {
    * can be configuration, by their paths in it. What cannot be read is left out.
    */
   default Map<String, SourceFile> filesAt(String path) {
+    return filesAt(path, SourceFile::canBeConfiguration);
+  }
+
+  /** The same, with another test for the paths of the files below a directory. */
+  default Map<String, SourceFile> filesAt(String path, Predicate<String> isListed) {
     return Map.of();
   }
 
   /** Whether {@link #filesAt} lists a file of a directory. Keys and pages are not listed. */
-  static boolean canBeConfiguration(String pathInDirectory) {
+  private static boolean canBeConfiguration(String pathInDirectory) {
     return pathInDirectory.matches(
         "(?i)([^/]+/){0,2}([^/.]+|[^/]*[.-](conf|template|tmpl|tpl|inc))|(.*/)?sites-\\w+/[^/]+");
   }

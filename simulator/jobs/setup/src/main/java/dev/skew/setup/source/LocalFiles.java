@@ -106,7 +106,8 @@ final class LocalFiles {
   }
 
   /** Reads nothing outside the searched directories and that of the file which names the path. */
-  private Map<String, SourceFile> configurationAt(Path start, Path referrer) throws IOException {
+  private Map<String, SourceFile> configurationAt(
+      Path start, Path referrer, Predicate<String> isListed) throws IOException {
     List<Path> roots = new ArrayList<>(List.of(key(referrer).resolveSibling("").toRealPath()));
     for (Path directory : directories) {
       roots.add(directory.toRealPath());
@@ -115,7 +116,9 @@ final class LocalFiles {
     Map<String, SourceFile> found = new TreeMap<>();
     if (isInside.test(start.toRealPath())) {
       for (Path file :
-          candidatesAt(start, MAX_CONFIGURATION_DEPTH).limit(MAX_CONFIGURATION_FILES).toList()) {
+          candidatesAt(start, MAX_CONFIGURATION_DEPTH, isListed)
+              .limit(MAX_CONFIGURATION_FILES)
+              .toList()) {
         String below = start.relativize(file).toString().replace('\\', '/');
         if (isInside.test(file.toRealPath()) && Files.size(file) <= MAX_CONFIGURATION_BYTES) {
           readLeniently(file.normalize()).ifPresent(each -> found.put(below, each));
@@ -125,7 +128,7 @@ final class LocalFiles {
     return found;
   }
 
-  private static Stream<Path> candidatesAt(Path path, int depth) {
+  private static Stream<Path> candidatesAt(Path path, int depth, Predicate<String> isListed) {
     if (Files.isRegularFile(path)) {
       return Stream.of(path);
     }
@@ -134,10 +137,10 @@ final class LocalFiles {
         .flatMap(Stream::of)
         .sorted()
         .filter(name -> !LeftOut.belongsToTool(name))
-        .flatMap(name -> candidatesAt(path.resolve(name), depth - 1))
+        .flatMap(name -> candidatesAt(path.resolve(name), depth - 1, isListed))
         .filter(
             file ->
-                SourceFile.canBeConfiguration(
+                isListed.test(
                     FileNames.lastTwo(file.toString().replace('\\', '/')).replaceFirst("^/", "")));
   }
 
@@ -219,9 +222,9 @@ final class LocalFiles {
     }
 
     @Override
-    public Map<String, SourceFile> filesAt(String other) {
+    public Map<String, SourceFile> filesAt(String other, Predicate<String> isListed) {
       try {
-        return configurationAt(path.resolveSibling(other), path);
+        return configurationAt(path.resolveSibling(other), path, isListed);
       } catch (IOException | InvalidPathException e) {
         return Map.of();
       }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The files of a request as one directory. A path leads to another upload, or to nothing. */
 public final class Uploads implements Source {
@@ -36,7 +37,7 @@ public final class Uploads implements Source {
     }
 
     @Override
-    public Map<String, SourceFile> filesAt(String path) {
+    public Map<String, SourceFile> filesAt(String path, Predicate<String> isListed) {
       String start = FileNames.resolve(name, path);
       Map<String, SourceFile> found = new TreeMap<>();
       String directory = start.isEmpty() ? "" : start + "/";
@@ -45,7 +46,7 @@ public final class Uploads implements Source {
             if (each.equals(start)) {
               found.put("", file);
             } else if (each.startsWith(directory)
-                && SourceFile.canBeConfiguration(each.substring(directory.length()))) {
+                && isListed.test(each.substring(directory.length()))) {
               found.put(each.substring(directory.length()), file);
             }
           });
