@@ -6917,7 +6917,7 @@ components:
             properties:
               name: { type: string }
               component: { type: string }
-              reason: { enum: [equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, outside-cluster, monitoring-place, not-run, rule-test, baseline-test] }
+              reason: { enum: [equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, outside-cluster, guessed-share, monitoring-place, not-run, rule-test, baseline-test] }
               instead: { type: [string, "null"], description: The fault that stands for it. }
         untested: { type: array, description: Alerts that may page but could not be evaluated., items: { type: string } }
         changes:
@@ -6982,7 +6982,7 @@ components:
         component: { type: string }
         standard: { type: boolean, description: Whether it is planned whatever the rules. }
         outcome: { type: string, enum: [gap, conditional, pages, stops-work, unnoticed, harmless, not-tested, skipped, uncounted] }
-        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, outside-cluster, monitoring-place, no-requests, not-run, rule-test, baseline-test] }
+        reason: { type: string, enum: [measured, equivalent, smaller, rare-job, refused, added, unreached, aborted, sampled, outside-cluster, guessed-share, monitoring-place, no-requests, not-run, rule-test, baseline-test] }
         reasonText: { type: string }
         provisional: { type: boolean, description: "Whether it has yet to run under other values of the assumed settings, which can make it `conditional`." }
         instead: { type: [string, "null"], description: "The fault that ran in its place, or for `outside-cluster` the one that stands for the loss." }

@@ -1,5 +1,6 @@
 package dev.skew.map.coverage;
 
+import dev.skew.kernel.Searches;
 import dev.skew.observe.telemetry.Labels;
 import dev.skew.rehearse.adopt.AdoptedAlert;
 import dev.skew.rehearse.adopt.Reading;
@@ -95,6 +96,19 @@ public final class Components {
   /** Whether a draft has guessed how much depends on a component. */
   public boolean isGuessed(String component) {
     return draft.guessed().contains(component);
+  }
+
+  /** Whether requests need a component, and a draft has guessed how many take the way to it. */
+  boolean isNeededByGuessedShare(String component) {
+    List<String> routed =
+        draft.guessed().stream().filter(each -> callsPerRequest(each) > 0).toList();
+    return share(component) > 0 && Searches.reachable(routed, this::calleesOf).contains(component);
+  }
+
+  private Stream<String> calleesOf(String service) {
+    return graph.edges().stream()
+        .filter(call -> call.from().equals(service))
+        .map(CallGraph.Call::to);
   }
 
   private static String label(Kind kind) {

@@ -90,10 +90,21 @@ public record FailureReader(
       return new FaultResult(
           fault, FaultResult.Reason.OUTSIDE_CLUSTER, Optional.empty(), hidden, false);
     }
+    if (isHarmlessByGuess(failure)) {
+      return FaultResult.unmeasured(fault, FaultResult.Reason.GUESSED_SHARE);
+    }
     return healthy().total() > 0
         ? FaultResult.measured(failure)
         : new FaultResult(
             fault, FaultResult.Reason.NO_REQUESTS, Optional.of(failure), Optional.empty(), false);
+  }
+
+  private boolean isHarmlessByGuess(Failure failure) {
+    return components.isTotalLoss(failure.fault())
+        && failure.harm().level() == Harm.Level.NONE
+        && !failure.stopsWork()
+        && !failure.isConditional()
+        && components.isNeededByGuessedShare(failure.fault().component());
   }
 
   /**

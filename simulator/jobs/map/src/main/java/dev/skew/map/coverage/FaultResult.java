@@ -63,6 +63,8 @@ public record FaultResult(
     SAMPLED,
     /** It did no harm, but could not hit a component that is simulated outside its cluster. */
     OUTSIDE_CLUSTER,
+    /** Some requests need its component, and only a guess makes them too few to count as harm. */
+    GUESSED_SHARE,
     /** It hurts users, and its page depends on where the monitoring runs. */
     MONITORING_PLACE,
     /** It ran, but there were no requests that it could harm. */
@@ -140,6 +142,7 @@ public record FaultResult(
           ABORTED,
           SAMPLED,
           OUTSIDE_CLUSTER,
+          GUESSED_SHARE,
           MONITORING_PLACE,
           NO_REQUESTS,
           NOT_RUN ->

@@ -246,6 +246,9 @@ public final class MapText {
               ? "it hurts users, and only the Prometheus on the other side of the partition might page"
               : "it hurts users, and its page depends on where the monitoring runs; set monitoringServers";
       case OUTSIDE_CLUSTER -> outsideCluster(result.standIn().orElseThrow());
+      case GUESSED_SHARE ->
+          "few requests need %s, but the draft guesses how many; state the shares of the ingress"
+              .formatted(result.fault().component());
       case SAMPLED -> "only a sample ran near a limit, which can hide harm";
       case NOT_RUN -> "the tuning stopped before it had a result";
       case NO_REQUESTS -> "no requests to harm; " + response(result.failure().orElseThrow());
