@@ -12,7 +12,8 @@ class GuessedShareTest {
   private static final String SERVICES =
       """
       graph: [
-          { name: web, endpoints: [{ name: GET /, weight: 199 }, { name: GET /pdf, calls: [pdf] }] },
+          { name: web, endpoints: [{ name: GET /, share: 99.5% },
+              { name: GET /pdf, share: 0.5%, calls: [pdf] }] },
           { name: pdf }]""";
 
   private final SmallSite site;

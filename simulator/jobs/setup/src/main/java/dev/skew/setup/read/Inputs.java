@@ -256,10 +256,10 @@ public final class Inputs {
     if (!isInCluster) {
       composeFiles.forEach(each -> alternatives.remove(MonitoringSources.nameOf(each)));
     }
+    boolean isOnlyCompose =
+        !composeFiles.isEmpty() && objects.keySet().stream().noneMatch(Manifests::hasImages);
     Set<String> foreign =
-        (isInCluster || !composeFiles.isEmpty())
-            ? monitoring.rulesOfOtherPlatform(isInCluster)
-            : Set.of();
+        (isInCluster || isOnlyCompose) ? monitoring.rulesOfOtherPlatform(isInCluster) : Set.of();
     int added =
         alerting.settleRules(
             environment, alternatives, file -> foreign.contains(file) && !named.contains(file));
