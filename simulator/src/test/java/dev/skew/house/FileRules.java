@@ -20,6 +20,8 @@ final class FileRules {
           "serve.cli.connect.ToolFiles",
           "serve.journal.FileJournal",
           // They write scratch files in the temporary directory.
+          "audit.change.CommitCopy",
+          "audit.change.Git",
           "incidents.read.SlackExport",
           "setup.source.ChartCopier",
           // It only appends lines, and its reader skips a partial one.

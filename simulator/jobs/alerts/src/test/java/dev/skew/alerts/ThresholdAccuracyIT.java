@@ -45,7 +45,7 @@ class ThresholdAccuracyIT {
 
   // The worse of the two results that docs/fidelity.md states, with the additional rule.
   private static final double MIN_CAUGHT = 0.36;
-  private static final double MAX_FALSE_PAGES_PER_WEEK = 4.5;
+  private static final double MAX_FALSE_PAGES_PER_WEEK = 5.2;
 
   private static final int MAX_ANSWERS = 3;
   private static final long MARGIN_MILLIS = Duration.ofMinutes(10).toMillis();

@@ -155,15 +155,17 @@ public final class Regressions {
       }
     }
     accepted.forEach(
-        (reason, same) -> result.accepted.add(new Silences.Silenced(finding(edit, same), reason)));
+        (reason, same) ->
+            result.accepted.add(new Silences.Silenced(finding(edit, same, UNDO), reason)));
     if (!open.isEmpty()) {
-      add(absorbingNotes(finding(edit, open), added, result), result);
+      add(absorbingNotes(edit, open, added, result), result);
     }
   }
 
   /** A new note that a regression cites has the same cause, and knows the better fix. */
-  private static AuditFinding absorbingNotes(
-      AuditFinding finding, List<AuditFinding> added, Result result) {
+  private AuditFinding absorbingNotes(
+      Optional<Edit> edit, List<Loss> losses, List<AuditFinding> added, Result result) {
+    AuditFinding finding = finding(edit, losses, UNDO);
     List<AuditFinding> cited =
         added.stream()
             .filter(each -> finding.level() != Level.NOTE && each.level() == Level.NOTE)
@@ -172,9 +174,8 @@ public final class Regressions {
     result.findings.removeAll(cited);
     return cited.isEmpty()
         ? finding
-        : finding
-            .because(cited.stream().flatMap(each -> each.evidence().stream()).toList())
-            .withFix(finding.fix().replace(UNDO, cited.get(0).fix()));
+        : finding(edit, losses, cited.get(0).fix())
+            .because(cited.stream().flatMap(each -> each.evidence().stream()).toList());
   }
 
   private void add(AuditFinding finding, Result result) {
@@ -189,7 +190,7 @@ public final class Regressions {
     return first.place().equals(second.place()) && first.message().equals(second.message());
   }
 
-  private AuditFinding finding(Optional<Edit> edit, List<Loss> all) {
+  private AuditFinding finding(Optional<Edit> edit, List<Loss> all, String repair) {
     Loss.Kind gravest = Collections.min(all.stream().map(Loss::kind).toList());
     List<Loss> losses = all.stream().filter(each -> each.kind() == gravest).toList();
     List<AlertName> alerts = losses.stream().flatMap(each -> each.alerts().stream()).toList();
@@ -217,7 +218,7 @@ public final class Regressions {
                   place,
                   messageOf(losses),
                   "%s; if the change is intended, add the comment # skew ignore regression %s: REASON"
-                      .formatted(UNDO, subject));
+                      .formatted(repair, subject));
         };
     return finding
         .affecting(alerts)

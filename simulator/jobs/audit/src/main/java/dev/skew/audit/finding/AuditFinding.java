@@ -82,10 +82,6 @@ public record AuditFinding(
     return new AuditFinding(check, level, other, message, broken, alerts, evidence, fix, page);
   }
 
-  public AuditFinding withFix(String other) {
-    return new AuditFinding(check, level, place, message, broken, alerts, evidence, other, page);
-  }
-
   public AuditFinding asNote() {
     return new AuditFinding(check, Level.NOTE, place, message, broken, alerts, evidence, fix, page);
   }
