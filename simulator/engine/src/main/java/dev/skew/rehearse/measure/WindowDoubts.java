@@ -43,7 +43,9 @@ final class WindowDoubts {
   private final ExpectationEvaluator evaluator;
   private final Cluster cluster;
 
-  /** When the latest acknowledged write in scope was sent, by the server that it was sent to. */
+  /**
+   * When the latest acknowledged write of any client was sent, by the server that it was sent to.
+   */
   private final Map<NodeId, Long> lastWriteNanos = new HashMap<>(); // order has no effect
 
   WindowDoubts(ExpectationEvaluator evaluator, Cluster cluster) {
@@ -57,9 +59,7 @@ final class WindowDoubts {
   }
 
   void onAcknowledgedWrite(Invocation write) {
-    if (evaluator.includes(write)) {
-      lastWriteNanos.merge(write.node(), write.invokedNanos(), Math::max);
-    }
+    lastWriteNanos.merge(write.node(), write.invokedNanos(), Math::max);
   }
 
   Optional<Caveat> caveat() {

@@ -30,7 +30,7 @@ class TuneExportIT {
   @Test
   void testsOfWrittenRulesFailOnTheOldOnes() throws IOException {
     Path written = directory.resolve("tuned.yml");
-    tune(RULES, "--write=" + written);
+    tune(RULES, "--accept-guesses", "--write=" + written);
     assertThat(runTests().out()).contains("3 checks, 0 failures");
 
     Files.writeString(written, RULES);

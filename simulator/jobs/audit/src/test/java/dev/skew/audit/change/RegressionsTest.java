@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,7 @@ class RegressionsTest {
   private static final Team ANY_TARGET =
       CLUSTER
           .replacing("up{job=\"checkout\"}", "up")
-          .adding("edge.yaml", CLUSTER.files().get("monitor.yaml").replace("front", "edge"));
+          .adding("edge.yaml", textOf(CLUSTER, "monitor.yaml").replace("front", "edge"));
 
   @Test
   void aDeletedMonitorFailsAtItsFileAndNamesTheAlerts() {
@@ -197,7 +198,7 @@ class RegressionsTest {
           chart: { spec: { chart: queue } }
           values: { serviceMonitor: { enabled: true } }
         """;
-    String monitor = CLUSTER.files().get("monitor.yaml").replace("front", "queue");
+    String monitor = textOf(CLUSTER, "monitor.yaml").replace("front", "queue");
     Team ofChart = CLUSTER.adding("queue/release.yaml", release);
     Team off = ofChart.replacing("enabled: true", "enabled: false");
     Team byHand = off.adding("queue/monitor.yaml", monitor);
@@ -271,7 +272,7 @@ class RegressionsTest {
 
   @Test
   void harmlessChangesPass() {
-    String rules = COMPOSE.files().get(RULES);
+    String rules = textOf(COMPOSE, RULES);
     List<Team> changes =
         List.of(
             COMPOSE.replacing("v3.5.0", "v3.6.0"),
@@ -377,7 +378,7 @@ class RegressionsTest {
 
   @Test
   void aLossInTheOutputOfHelmIsShownAndAcceptedInTheValues() {
-    String monitor = ANY_TARGET.files().get("monitor.yaml");
+    String monitor = textOf(ANY_TARGET, "monitor.yaml");
     Revision before = rendered(monitor, "monitor: true\n");
     Revision off = rendered("", "monitor: false\n");
     Revision accepted = rendered("", "monitor: false # skew ignore regression: intended\n");
@@ -400,5 +401,9 @@ class RegressionsTest {
         List.of(new RepositoryFile("chart/values.yaml", "", () -> values)),
         SourceCode.none(),
         new WorkTree(Path.of("").toAbsolutePath()));
+  }
+
+  private static String textOf(Team team, String file) {
+    return Objects.requireNonNull(team.files().get(file));
   }
 }

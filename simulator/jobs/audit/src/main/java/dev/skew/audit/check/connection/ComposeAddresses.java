@@ -78,10 +78,11 @@ record ComposeAddresses(Wiring wiring, Container client, Origin place) {
   private boolean isBeside(Container service) {
     String file = client.origin().source();
     String other = service.origin().source();
-    return client.isOfAnsible() && service.isOfAnsible()
-        ? client.hasSetting("networks")
-            && wiring.deployment().tasks().plays().shareHost(file, other)
-        : file.equals(other);
+    if (client.isOfAnsible() && service.isOfAnsible()) {
+      return client.hasSetting("networks")
+          && wiring.deployment().tasks().plays().shareHost(file, other);
+    }
+    return file.equals(other);
   }
 
   /** Docker resolves the names of services only in the networks that it creates for them. */
