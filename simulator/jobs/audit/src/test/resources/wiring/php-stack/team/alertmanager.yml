@@ -6,5 +6,5 @@ route:
   routes:
     - { matchers: ['severity="critical"'], receiver: pager }
 receivers:
-  - { name: chat, webhook_configs: [{ url: "http://hooks.example/chat" }] }
-  - { name: pager, webhook_configs: [{ url: "http://hooks.example/pager" }] }
+  - { name: chat, webhook_configs: [{ url: "http://hooks.lab.internal/chat" }] }
+  - { name: pager, webhook_configs: [{ url: "http://hooks.lab.internal/pager" }] }

@@ -86,6 +86,7 @@ class RealStackMapIT {
     String faults = real.stream().map(Recorded::fault).collect(Collectors.joining(","));
 
     JsonNode first = map(project, faults);
+    run(project, "init", project.toString(), "--set", "nginx.metrics=scraped");
     List<String> asked = first.at("/map/questions").findValuesAsText("setting");
     for (String setting : asked) {
       run(

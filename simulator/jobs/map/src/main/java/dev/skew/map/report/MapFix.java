@@ -238,8 +238,7 @@ public sealed interface MapFix {
             case TARGET ->
                 "In a draft, answer with skew init --set %s.metrics=scraped, or none. Otherwise correct its source in the profile."
                     .formatted(subject());
-            case DELIVERY ->
-                "Run skew audit, and add the files that it lacks, or fix or silence its finding.";
+            case DELIVERY -> "Run skew audit, and add the files that it lacks, or fix its finding.";
             case PAGER -> "Pass your Alertmanager configuration as --routing.";
             case METRICS ->
                 "Confirm its bindings in the profile, and read its verdict with --verbose.";
