@@ -134,7 +134,8 @@ final class AcknowledgedWrites implements Checker {
       findings.undecided(
           "cannot determine the outcome of writes to "
               + writes.key
-              + (values.values().isEmpty() ? ": no live replica" : ": holds " + values.values()));
+              + ": "
+              + values.whyUncheckable());
       return;
     }
     long settledNanos = values.settledNanos();
@@ -145,7 +146,7 @@ final class AcknowledgedWrites implements Checker {
     long unsettled = times.countAfter(settledNanos, isSettled, /* onlySettled= */ false) - missing;
     if (unsettled > 0) {
       unresolved += unsettled;
-      findings.undecided("replicas had not caught up by the end of the run on " + writes.key);
+      findings.undecided(values.whyUnsettled());
     }
     if (times.hasDroppedAfter(settledNanos)) {
       unresolved += times.droppedCount();

@@ -17,12 +17,21 @@ public enum CheckKind {
   COMMIT_MONOTONE("commit-monotone"),
   LEADER_COMPLETENESS("leader-completeness"),
   /** Checked for the stores that a workload updates, whatever their options. */
-  LOST_UPDATES("no-lost-updates");
+  LOST_UPDATES("no-lost-updates"),
+  /** This and the following checks concern the state of servers, which their system examines. */
+  ONE_SINGLETON("one-singleton"),
+  ONE_ENTITY("one-entity"),
+  OWN_INVARIANTS("own-invariants");
 
   private final String label;
 
   CheckKind(String label) {
     this.label = label;
+  }
+
+  /** Whether it needs a view of the members of a consensus group. */
+  boolean isOfConsensus() {
+    return compareTo(ONE_LEADER_PER_TERM) >= 0 && compareTo(LEADER_COMPLETENESS) <= 0;
   }
 
   /** The name of the invariant in reports and scenarios. */

@@ -1,5 +1,7 @@
 package dev.skew.world.check;
 
+import static dev.skew.kernel.Checks.check;
+
 import dev.skew.world.kv.MergedValue;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
@@ -227,6 +229,13 @@ public final class CheckSuite implements HistoryObserver {
     }
   }
 
+  /** A system has examined the state of its servers for one of the checks that it enables. */
+  public void onStateChecked(CheckKind kind, long atNanos, Optional<String> violation) {
+    check(options.includes(kind), "the check %s is not enabled", kind);
+    findingsFor(kind).checked();
+    violation.ifPresent(detail -> findingsFor(kind).violation(atNanos, detail, ""));
+  }
+
   /**
    * An operator has rebuilt the cluster from one copy of its data. The Raft invariants start over;
    * the guarantees to clients do not.
@@ -262,6 +271,7 @@ public final class CheckSuite implements HistoryObserver {
 
   /** Runs the checks that need the final state of the store. */
   public void finish(long atNanos, StoreView store) {
+    settledNanos = store.settledNanos();
     if (consensus != null) {
       settledNanos = consensus.isSettled() ? atNanos - options.convergenceGraceNanos() : -1;
     }
@@ -292,7 +302,7 @@ public final class CheckSuite implements HistoryObserver {
           reports.add(findingsFor(kind).report());
         }
       } else if (options.includes(kind)) {
-        if (kind.compareTo(CheckKind.ONE_LEADER_PER_TERM) >= 0 && consensus == null) {
+        if (kind.isOfConsensus() && consensus == null) {
           findingsFor(kind).undecided(NOT_WATCHED);
         }
         reports.add(findingsFor(kind).report());

@@ -9,6 +9,8 @@ import java.util.TreeSet;
 final class FinalValues {
 
   private final TreeSet<String> values = new TreeSet<>();
+  private final String key;
+  private final StoreView store;
   private final boolean hasOwner;
   private final boolean isAbsentSomewhere;
   private final long settledNanos;
@@ -29,6 +31,8 @@ final class FinalValues {
       unknown |= settled == WriteLog.UNKNOWN_VALUE;
       latest = Math.max(latest, settled);
     }
+    this.key = writes.key;
+    this.store = store;
     this.hasOwner = !owners.isEmpty();
     this.isAbsentSomewhere = absent;
     this.settledNanos = latest;
@@ -42,6 +46,15 @@ final class FinalValues {
   /** Whether a live replica exists and all of its values are known. */
   boolean isCheckable() {
     return hasOwner && !hasUnknownValue;
+  }
+
+  /** Why the values are not {@linkplain #isCheckable checkable}. */
+  String whyUncheckable() {
+    return values.isEmpty() ? store.whyUnreadable(key) : "holds " + values;
+  }
+
+  String whyUnsettled() {
+    return store.whyUnsettled(key);
   }
 
   /** Whether a final value is not, or no longer, in the write log. */

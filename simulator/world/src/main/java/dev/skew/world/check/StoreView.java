@@ -20,4 +20,19 @@ public interface StoreView {
 
   /** The ordered values on a replica: none for an absent key, several for siblings. */
   List<String> values(NodeId owner, String key);
+
+  /** The view reflects the writes that were acknowledged by this time, and maybe later ones. */
+  default long settledNanos() {
+    return Long.MAX_VALUE;
+  }
+
+  /** Why a key has no owners. */
+  default String whyUnreadable(String key) {
+    return "no live replica";
+  }
+
+  /** Why the latest writes to a key cannot be judged. */
+  default String whyUnsettled(String key) {
+    return "replicas had not caught up by the end of the run on " + key;
+  }
 }

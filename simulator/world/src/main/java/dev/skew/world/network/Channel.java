@@ -25,7 +25,11 @@ public enum Channel {
   /** Datagrams, without retransmission. */
   GOSSIP("gossip"),
   /** Datagrams: NTP polls and replies. */
-  TIME_SYNC("time-sync");
+  TIME_SYNC("time-sync"),
+  /** The heartbeats and system messages of an actor system, dialed by the sender. */
+  PEER_CONTROL("peer-control"),
+  /** The other messages of an actor system, dialed by the sender. */
+  PEER_MESSAGE("peer-message");
 
   private final String label;
   private final @Nullable Channel carrier;

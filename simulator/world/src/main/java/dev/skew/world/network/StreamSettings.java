@@ -114,6 +114,12 @@ public record StreamSettings(
         null);
   }
 
+  /** Artery's TCP transport: the sender dials, with a {@code connection-timeout} of 5 s. */
+  private static StreamSettings artery() {
+    return new StreamSettings(
+        Dialer.SENDER, 0, 0, Duration.ofSeconds(5).toNanos(), 0, 65_536, null);
+  }
+
   private static long raftDialTimeoutNanos(Duration electionTimeout) {
     return Duration.ofSeconds(1).plus(electionTimeout).toNanos();
   }
@@ -127,6 +133,7 @@ public record StreamSettings(
       case REPLICATION -> replication();
       case CLIENT_REQUEST, CLIENT_REPLY, SERVICE_REQUEST, SERVICE_REPLY -> rpc();
       case GOSSIP, TIME_SYNC -> rpc();
+      case PEER_CONTROL, PEER_MESSAGE -> artery();
     };
   }
 }

@@ -106,8 +106,8 @@ final class Machine implements NodeContext {
     }
   }
 
-  /** Ends the process as a failure, which its unit may restart. */
-  void fail(ServiceUnit.Exit exit) {
+  @Override
+  public void fail(ServiceUnit.Exit exit) {
     if (status == ProcessStatus.DOWN) {
       return;
     }

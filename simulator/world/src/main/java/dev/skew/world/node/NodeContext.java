@@ -77,6 +77,11 @@ public interface NodeContext {
   /** Exits the process with a panic message; the machine stays up. */
   void panic(String message);
 
+  /** Ends the process as a failure, which its unit may restart. */
+  default void fail(ServiceUnit.Exit exit) {
+    panic(exit.label());
+  }
+
   /** Exits the process after a termination request; its supervisor restarts it. */
   void exit();
 

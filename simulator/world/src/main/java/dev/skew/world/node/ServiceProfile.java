@@ -1,6 +1,7 @@
 package dev.skew.world.node;
 
 import dev.skew.world.network.Latency;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,5 +34,10 @@ public record ServiceProfile(
   /** A machine with a dedicated CPU and no scheduling delay. */
   public ServiceProfile(Latency message, int queueLimit, Latency boot) {
     this(message, queueLimit, boot, boot, null, null, null);
+  }
+
+  public ServiceProfile withBootTimes(UnaryOperator<Latency> change) {
+    return new ServiceProfile(
+        message, queueLimit, change.apply(boot), change.apply(firstBoot), wakeUp, host, gateway);
   }
 }
