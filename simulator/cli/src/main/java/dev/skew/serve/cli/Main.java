@@ -9,6 +9,7 @@ import dev.skew.observe.sql.SqlQueryException;
 import dev.skew.rehearse.incident.metrics.MetricsException;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.simulation.OwnCodeException;
 import dev.skew.rehearse.simulation.Simulation;
 import dev.skew.runs.file.OutputException;
 import dev.skew.runs.input.BadInputException;
@@ -326,6 +327,10 @@ public final class Main {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof OutputException) {
         return reject(List.of(String.valueOf(cause.getMessage())));
+      }
+      if (cause instanceof OwnCodeException) {
+        String seed = e instanceof FailedSeedException failed ? "seed " + failed.seed() + ": " : "";
+        return reject(List.of(seed + cause.getMessage()));
       }
     }
     if (e instanceof FailedSeedException failed && failed.getCause() != null) {

@@ -65,7 +65,9 @@ final class ClusterBuilder {
       List<Topology.Node> nodes = scenario.topology().withRole(system.system().name());
       for (int i = 0; i < nodes.size(); i++) {
         Topology.Node node = nodes.get(i);
-        install(node, system.install(node), cluster.machines().service(node.id(), i, nodes.size()));
+        ServerSoftware software = system.install(node);
+        ServiceProfile service = cluster.machines().service(node.id(), i, nodes.size());
+        install(node, software, service.withBootTimes(system::bootTime));
       }
       system.connect();
     }

@@ -5,6 +5,7 @@ import static dev.skew.kernel.Checks.check;
 import dev.skew.kernel.EventQueue;
 import dev.skew.kernel.Seed;
 import dev.skew.kernel.Trace;
+import dev.skew.kernel.pekko.RunFailedException;
 import dev.skew.kernel.pekko.VirtualActorSystem;
 import dev.skew.rehearse.measure.ExpectedRefusals;
 import dev.skew.rehearse.measure.Observers;
@@ -22,6 +23,7 @@ import dev.skew.rehearse.silence.RunSilence;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.OwnCodeException;
 import dev.skew.rehearse.simulation.RefusedCommand;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunListener;
@@ -286,13 +288,21 @@ public final class Run implements AutoCloseable {
   }
 
   private boolean runUntil(long nanos) {
-    if (cluster.actors().runUntil(nanos)) {
+    if (runActorsUntil(nanos)) {
       nowNanos = nanos;
       return true;
     }
     nowNanos = cluster.queue().nowNanos();
     checkpoint(nowNanos);
     return false;
+  }
+
+  private boolean runActorsUntil(long nanos) {
+    try {
+      return cluster.actors().runUntil(nanos);
+    } catch (RunFailedException e) {
+      throw e.getCause() instanceof OwnCodeException ownCode ? ownCode : e;
+    }
   }
 
   private void performDue(long atNanos) {

@@ -19,7 +19,10 @@ public enum Invariant implements Labelled.ByName {
   MONOTONIC_READS(false, "a session never reads an older state than it has already read"),
   MONOTONIC_WRITES(false, "a session's writes take effect in the order they were issued"),
   CONVERGENCE(/* alwaysChecked= */ false, "all replicas of a key converge after faults end"),
-  NO_LOST_UPDATES(true, "the value of each key descends from all its acknowledged updates");
+  NO_LOST_UPDATES(true, "the value of each key descends from all its acknowledged updates"),
+  ONE_SINGLETON(/* alwaysChecked= */ true, "no cluster singleton runs on two nodes at once"),
+  ONE_ENTITY(/* alwaysChecked= */ true, "no sharded entity runs on two nodes at once"),
+  OWN_INVARIANTS(/* alwaysChecked= */ true, "the invariants in a team's own code hold");
 
   private final boolean alwaysChecked;
   private final String meaning;

@@ -69,7 +69,7 @@ public final class Shapes {
   }
 
   /** A map keyed by node name. */
-  static <V> Shape<Map<String, V>> byNode(Shape<V> element) {
+  public static <V> Shape<Map<String, V>> byNode(Shape<V> element) {
     return new ByNodeShape<>(element);
   }
 

@@ -24,6 +24,7 @@ import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.fault.Mitigation;
 import dev.skew.world.fault.TimelineEntry;
+import dev.skew.world.network.Latency;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.workload.Completion;
@@ -79,6 +80,11 @@ public abstract class Deployment {
 
   /** The software for one of its nodes. */
   public abstract ServerSoftware install(Topology.Node node);
+
+  /** The time from the start of one of its processes until it serves. */
+  public Latency bootTime(Latency ofMachine) {
+    return ofMachine;
+  }
 
   /** Called once all its machines exist, before any has started. */
   public void connect() {}
