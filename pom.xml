@@ -32,6 +32,7 @@
     <module>simulator/systems/postgres</module>
     <module>simulator/systems/service</module>
     <module>simulator/systems/kubernetes</module>
+    <module>simulator/systems/pekko</module>
     <module>simulator/systems</module>
     <module>simulator/jobs/runs</module>
     <module>simulator/jobs/monitoring</module>
@@ -64,6 +65,7 @@
     <pekko.version>1.7.0</pekko.version>
     <scala.binary.version>2.13</scala.binary.version>
     <scala.version>2.13.18</scala.version>
+    <asm.version>9.11.1</asm.version>
     <jspecify.version>1.0.1</jspecify.version>
     <picocli.version>4.7.7</picocli.version>
     <jsonschema-generator.version>4.38.0</jsonschema-generator.version>
@@ -213,6 +215,13 @@
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-reflect</artifactId>
         <version>${scala.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-bom</artifactId>
+        <version>${asm.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

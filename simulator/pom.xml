@@ -160,6 +160,11 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-pekko</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
@@ -267,6 +272,26 @@
             <configuration>
               <includeScope>runtime</includeScope>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>libraries-of-pekko-nodes</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib/pekko-nodes</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>systems/pekko/target/pekko-nodes</directory>
+                </resource>
+              </resources>
             </configuration>
           </execution>
         </executions>
@@ -578,6 +603,13 @@
         <dependency>
           <groupId>dev.skew</groupId>
           <artifactId>skew-kubernetes</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-pekko</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
           <scope>test</scope>

@@ -49,5 +49,10 @@
       <artifactId>skew-kubernetes</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>dev.skew</groupId>
+      <artifactId>skew-pekko</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 </project>

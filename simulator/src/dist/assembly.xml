@@ -43,6 +43,12 @@
   </dependencySets>
   <fileSets>
     <fileSet>
+      <directory>${project.build.directory}/lib/pekko-nodes</directory>
+      <outputDirectory>libexec/lib/pekko-nodes</outputDirectory>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
       <directory>${project.build.directory}</directory>
       <outputDirectory/>
       <fileMode>0644</fileMode>

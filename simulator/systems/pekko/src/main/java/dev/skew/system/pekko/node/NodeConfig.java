@@ -1,0 +1,142 @@
+package dev.skew.system.pekko.node;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigValueFactory;
+import dev.skew.kernel.text.BundledText;
+import dev.skew.system.pekko.process.DetachedProcess;
+import dev.skew.system.pekko.process.NodeSpec;
+import dev.skew.system.pekko.process.SettingValue;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The configuration of a node: the team's own, with the settings that the simulation needs. */
+final class NodeConfig {
+
+  private static final ClassLoader LOADER = NodeConfig.class.getClassLoader();
+  private static final ConfigResolveOptions WITHOUT_ENVIRONMENT = ConfigResolveOptions.noSystem();
+  private static final int MAX_CACHED = 32;
+
+  private static final String SEED_NODES = "pekko.cluster.seed-nodes";
+  private static final String JOURNAL = "pekko.persistence.journal.plugin";
+  private static final String SNAPSHOTS = "pekko.persistence.snapshot-store.plugin";
+  private static final String STATES = "pekko.persistence.state.plugin";
+
+  private static final Config UNRESOLVED_REFERENCE =
+      ConfigFactory.parseResources(LOADER, "reference.conf");
+  private static final Config REFERENCE = UNRESOLVED_REFERENCE.resolve(WITHOUT_ENVIRONMENT);
+  private static final Config SIMULATION =
+      ConfigFactory.parseString(BundledText.read(NodeSpec.class, "simulation.conf"));
+
+  private record Inputs(Optional<String> resource, Map<String, SettingValue> settings) {}
+
+  /** Parsing and resolving take longer than the rest of a node's start. */
+  private static final Map<Inputs, Config> RESOLVED = new LinkedHashMap<>();
+
+  private NodeConfig() {}
+
+  /** The defaults of all libraries, without system properties. */
+  static Config reference() {
+    return REFERENCE;
+  }
+
+  static Config of(NodeSpec spec) {
+    Config shared = resolved(new Inputs(spec.config(), spec.settings()));
+    return with(
+        shared,
+        Map.of(
+            "pekko.remote.artery.canonical.hostname",
+            spec.hostName(),
+            SEED_NODES,
+            seedNodes(spec, listedSeeds(spec))));
+  }
+
+  /** Whether the team lists seed nodes. Otherwise it discovers them, as Cluster Bootstrap does. */
+  static boolean hasSeedNodes(NodeSpec spec) {
+    return listedSeeds(spec) > 0;
+  }
+
+  private static int listedSeeds(NodeSpec spec) {
+    Config shared = resolved(new Inputs(spec.config(), spec.settings()));
+    return shared.hasPath(SEED_NODES) ? shared.getList(SEED_NODES).size() : 0;
+  }
+
+  /** The first nodes take the places of the listed seeds. Without any, a node asks all others. */
+  private static List<String> seedNodes(NodeSpec spec, int listed) {
+    return spec.nodes().stream()
+        .filter(node -> listed > 0 || !node.equals(spec.hostName()))
+        .limit(listed > 0 ? listed : Long.MAX_VALUE)
+        .map(node -> "pekko://%s@%s:%d".formatted(spec.systemName(), node, NodeSpec.PORT))
+        .toList();
+  }
+
+  private static synchronized Config resolved(Inputs inputs) {
+    if (RESOLVED.size() == MAX_CACHED && !RESOLVED.containsKey(inputs)) {
+      RESOLVED.remove(RESOLVED.keySet().iterator().next());
+    }
+    return RESOLVED.computeIfAbsent(inputs, key -> DetachedProcess.call(() -> resolve(inputs)));
+  }
+
+  private static Config resolve(Inputs inputs) {
+    ConfigParseOptions options =
+        ConfigParseOptions.defaults()
+            .setClassLoader(LOADER)
+            .setAllowMissing(inputs.resource().isEmpty());
+    Config file =
+        ConfigFactory.parseResources(inputs.resource().orElse("application.conf"), options);
+    Map<String, Object> settings = new LinkedHashMap<>();
+    inputs
+        .settings()
+        .forEach(
+            (path, value) ->
+                settings.put(path, value.isList() ? value.texts() : value.texts().get(0)));
+    Config team = with(file, settings).withFallback(UNRESOLVED_REFERENCE);
+    return withSimulatedStores(SIMULATION.withFallback(team).resolve(WITHOUT_ENVIRONMENT));
+  }
+
+  /**
+   * Replaces each plugin that uses a database or files. One that keeps its data in memory stays,
+   * since a real restart loses that data too.
+   */
+  private static Config withSimulatedStores(Config config) {
+    if (!config.hasPath(JOURNAL)) {
+      return config;
+    }
+    Map<String, Object> plugins = new LinkedHashMap<>();
+    String journal = config.getString(JOURNAL);
+    if (journal.startsWith("pekko.persistence.cassandra")) {
+      plugins.put(JOURNAL, "skew.overwriting-journal");
+    } else if (usesDatabase(journal)) {
+      plugins.put(JOURNAL, "skew.journal");
+    }
+    String snapshots = config.getString(SNAPSHOTS);
+    if (snapshots.equals("pekko.persistence.snapshot-store.local")) {
+      plugins.put(SNAPSHOTS, "skew.local-snapshot-store");
+    } else if (usesDatabase(snapshots) && !snapshots.endsWith("no-snapshot-store")) {
+      plugins.put(SNAPSHOTS, "skew.snapshot-store");
+    }
+    if (usesDatabase(config.getString(STATES))) {
+      plugins.put(STATES, "skew.state-store");
+    }
+    return with(config, plugins);
+  }
+
+  private static boolean usesDatabase(String plugin) {
+    return !plugin.isEmpty()
+        && !plugin.startsWith("skew.")
+        && !plugin.startsWith("pekko.persistence.testkit")
+        && !plugin.equals("pekko.persistence.journal.inmem");
+  }
+
+  private static Config with(Config base, Map<String, Object> values) {
+    Config config = ConfigFactory.empty();
+    for (Map.Entry<String, Object> entry : values.entrySet()) {
+      config = config.withValue(entry.getKey(), ConfigValueFactory.fromAnyRef(entry.getValue()));
+    }
+    return config.withFallback(base);
+  }
+}
