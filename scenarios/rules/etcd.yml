@@ -70,13 +70,15 @@ groups:
 - name: etcd_locks
   interval: 15s
   rules:
-  # No metric counts lost updates. A store that rejects late writes shows that it is guarded.
+  # No metric counts lost updates. A frozen client misses scrapes, so its setting is read from a range.
   - alert: LockLeasesExpiring
     expr: |
-      sum by (service) (increase(client_lock_leases_expired_total[2m])) > 0
-      unless sum by (service) (increase(client_update_rejections_total[5m])) > 0
+      sum by (service) (
+        increase(client_lock_leases_expired_total[2m])
+        unless ignoring (safeguard) last_over_time(client_update_safeguard_enabled[2m]) == 1
+      ) > 0
     for: 30s
     labels: {severity: page, team: services}
     annotations:
-      summary: "Clients of {{ $labels.service }} have lost the leases of their locks, and no late write was rejected"
+      summary: "Clients of {{ $labels.service }} have lost the leases of their locks, and nothing rejects their late writes"
       remedy: turn on fencing tokens, then find out why the clients stopped renewing their leases

@@ -28,6 +28,7 @@ import dev.skew.world.fault.FaultTargets;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.plugin.Plugins;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.UpdateCounters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -327,8 +328,13 @@ public final class TelemetryTargets {
               : client
                   .counters()
                   .updates()
-                  .map(each -> join(ofRequests, new UpdateExporter(each, client.workload())))
+                  .map(each -> join(ofRequests, updateExporter(each, client.workload())))
                   .orElse(ofRequests);
+    }
+
+    private Exporter updateExporter(UpdateCounters counters, String name) {
+      Workload workload = cluster.scenario().workload(name).orElseThrow();
+      return new UpdateExporter(counters, () -> cluster.clientControls().guardsOf(workload), name);
     }
 
     @Override

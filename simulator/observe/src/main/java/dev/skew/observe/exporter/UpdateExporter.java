@@ -5,7 +5,9 @@ import dev.skew.observe.telemetry.Labels;
 import dev.skew.observe.telemetry.Metric;
 import dev.skew.observe.telemetry.MetricSink;
 import dev.skew.world.workload.UpdateCounters;
+import dev.skew.world.workload.UpdateGuards;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Exports what an application knows of its updates and locks, which excludes their loss. */
 public final class UpdateExporter implements Exporter {
@@ -25,18 +27,25 @@ public final class UpdateExporter implements Exporter {
   private static final Metric LEASES_EXPIRED =
       Metric.counter(
           "client_lock_leases_expired_total", "Total number of leases that were found to be gone.");
+  private static final Metric SAFEGUARD =
+      Metric.gauge(
+          "client_update_safeguard_enabled",
+          "1 if updates use the safeguard: conditional-writes or fencing.");
 
   public static final List<Metric> METRICS =
-      List.of(UPDATES, REJECTED, LOCK_WAIT, LOCK_TIMEOUTS, LEASES_EXPIRED);
+      List.of(UPDATES, REJECTED, LOCK_WAIT, LOCK_TIMEOUTS, LEASES_EXPIRED, SAFEGUARD);
 
   private final UpdateCounters counters;
+  private final Supplier<UpdateGuards> guards;
   private final Labels labels;
 
   /**
+   * @param guards the current safeguards, which an operator can change
    * @param service the client's name
    */
-  public UpdateExporter(UpdateCounters counters, String service) {
+  public UpdateExporter(UpdateCounters counters, Supplier<UpdateGuards> guards, String service) {
     this.counters = counters;
+    this.guards = guards;
     this.labels = Labels.of("service", service);
   }
 
@@ -53,5 +62,8 @@ public final class UpdateExporter implements Exporter {
     writer.histogram(LOCK_WAIT, labels, counters.lockWaits());
     writer.count(LOCK_TIMEOUTS, labels, counters.lockTimeouts());
     writer.count(LEASES_EXPIRED, labels, counters.expiredLeases());
+    UpdateGuards current = guards.get();
+    writer.flag(SAFEGUARD, labels.with("safeguard", "conditional-writes"), current.isConditional());
+    writer.flag(SAFEGUARD, labels.with("safeguard", "fencing"), current.isFenced());
   }
 }

@@ -140,6 +140,28 @@ class EtcdAlertsIT {
     assertThat(firing(stalls.formatted(true), rules)).isEmpty();
   }
 
+  /** No successor can take the lock meanwhile, so the store has no late write to reject. */
+  @Test
+  void leasesThatExpireInAnOutagePageOnlyWithoutASafeguard() {
+    String outage =
+        """
+        name: outage
+        duration: 3m
+        topology: { nodes: [{ role: etcd, count: 3 }, { role: client }] }
+        workloads:
+          - { name: app, target: consensus, open: { rate: 1/s, sessions: 8 }, start: 5s,
+              update: { conditional: %s, lock: { ttl: 3s, timeout: 1m, fencing: %s } } }
+        timeline:
+          - { at: 30s, for: 20s, fault: chaos network partition --nodes role:etcd --peers role:client --clients }
+        """;
+    List<RuleGroup> rules = RulePack.ETCD.groups();
+
+    assertThat(firing(outage.formatted(false, false), rules))
+        .containsExactly("LockLeasesExpiring page");
+    assertThat(firing(outage.formatted(false, true), rules)).isEmpty();
+    assertThat(firing(outage.formatted(true, false), rules)).isEmpty();
+  }
+
   @Test
   void aRuleThatIgnoresCanceledCallsSeesPutsFailWithoutAQuorum() throws Exception {
     String rule =
