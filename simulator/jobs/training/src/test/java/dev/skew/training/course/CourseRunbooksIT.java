@@ -80,6 +80,8 @@ class CourseRunbooksIT {
       "QUEUE=emails CONSUMER=mailer PARTITION=$(queuectl list | awk 'NR > 1 && $5 {print $2}')";
   private static final String SKEWED =
       "CALLEE=auth NODE=$(promql 'abs(node_time_seconds - timestamp(node_time_seconds)) > 1' | grep -m1 -oP 'instance=\"\\K[^:]+')";
+  private static final String SILENT_CLIENT =
+      "CLIENT=$(promql 'topk(1, increase(client_lock_leases_expired_total[5m]))' | grep -om1 'client-[0-9]')";
   private static final String DATABASES = "; HOSTS='postgres-0 postgres-1 postgres-2'";
   private static final String CLOCKS = "SOURCE=ntp-a OTHER=ntp-b HOSTS='etcd-0 etcd-1 etcd-2'";
 
@@ -265,7 +267,9 @@ class CourseRunbooksIT {
               "payments-provider",
               "CALLEE=payments CALLER=checkout TIMEOUT=1s",
               "no change"),
-          new Walkthrough("counts-go-back", "pauses", ""),
+          new Walkthrough("counts-go-back", "pauses", SILENT_CLIENT, "clean"),
+          new Walkthrough("counts-go-back", "packet-loss", SILENT_CLIENT, "lossy or slow"),
+          new Walkthrough("counts-go-back", "latency", SILENT_CLIENT, "lossy or slow"),
           new Walkthrough("timeouts-everywhere", "load", "SERVICE=database RATE=22", "extra load"),
           new Walkthrough(
               "timeouts-everywhere", "catalog-setting", "SERVICE=catalog", "new revision"),
