@@ -23,7 +23,7 @@ export const HEALTH: HelpById = {
     noData: "No data: no store node reports Byzantine fault metrics.",
   },
   "conflict-resolution": {
-    why: "A conflict lasts until its key has one version again, however many writes join it. It is resolved automatically, merged by an operator, or still open, so these three add up to the total. They can differ from it after a partition, whose two sides count separately, or a crash. A write that last-write-wins drops counts as resolved automatically. Each manual merge takes several minutes, so 50 take a working day.",
+    why: "A conflict lasts until its key has one version again, however many writes join it. It is resolved automatically, merged by an operator, or still open. In a partition or a restart, conflicts also pass between nodes, and both sides can hold the same one. With those handed over, less those taken over, the parts add up to the total. A write that last-write-wins drops counts as resolved automatically. Each manual merge takes several minutes, so 50 take a working day.",
     noData: NO_CONFLICTS,
   },
 };

@@ -76,9 +76,10 @@ class TruthDashboardsIT {
         .startsWith(5.0, 18.0, 0.0);
     Panel conflicts = panel(run, "truth-health", "conflict-resolution", 240);
     List<Double> counts = values(conflicts);
-    assertThat(counts.get(1) + counts.get(2) + counts.get(3))
-        .as("both sides of the partition count some conflicts")
-        .isCloseTo(counts.get(0), withinPercentage(5));
+    assertThat(counts.get(5)).as("taken over across the partition").isNegative();
+    for (int seconds = 40; seconds <= 240; seconds += 10) {
+      assertConflictsAddUp(run, seconds);
+    }
     assertThat(counts.get(3))
         .as("still open")
         .isGreaterThan(100)
@@ -334,29 +335,54 @@ class TruthDashboardsIT {
     Monitoring run = monitor(CONFLICTS, 180);
 
     for (int seconds = 20; seconds <= 180; seconds += 20) {
-      List<Double> counts = conflicts(run, seconds);
-      assertThat(counts.subList(1, 4).stream().mapToDouble(each -> each).sum())
-          .as("at %d s", seconds)
-          .isEqualTo(counts.get(0));
+      assertConflictsAddUp(run, seconds);
     }
+    assertThat(conflicts(run, 180).subList(4, 6)).as("no owner has changed").containsOnly(0.0);
     assertThat(conflicts(run, 180).subList(1, 4)).allMatch(count -> count > 0);
   }
 
   @ParameterizedTest
-  @CsvSource({"'for: 40s,', network partition --nodes 2", "'', node crash --nodes 2"})
-  void theTotalOfConflictsDoesNotFallInAFailure(String length, String fault)
+  @CsvSource({
+    "'for: 40s,', network partition --nodes 2",
+    "'for: 40s,', node pause --nodes 2",
+    "'', node quarantine --node store-0",
+    "'', node restart --down 20s --nodes 2",
+    "'', node crash --nodes 2"
+  })
+  void conflictsAddUpAndTheirTotalDoesNotFallInAFailure(String length, String fault)
       throws ScenarioException {
     String entry = "  - { at: 70s, %s fault: chaos %s }".formatted(length, fault);
     Monitoring run = monitor(CONFLICTS + entry, 180);
 
     assertThat(IntStream.rangeClosed(4, 36).mapToObj(step -> conflicts(run, 5 * step).get(0)))
         .isSorted();
+    IntStream.rangeClosed(4, 36).forEach(step -> assertConflictsAddUp(run, 5 * step));
+    assertThat(conflicts(run, 180).get(4)).as("handed over").isPositive();
+    assertThat(conflicts(run, 180).get(5)).as("taken over").isNegative();
+  }
+
+  @Test
+  void anOlderModelGivesTheTotalOfConflictsAsTheSumOfItsParts() throws ScenarioException {
+    Monitoring run = monitor("model: 6\n" + CONFLICTS, 100);
+
+    assertThat(conflicts(run, 100).subList(0, 4))
+        .allMatch(count -> count > 0)
+        .isEqualTo(conflicts(monitor(CONFLICTS, 100), 100).subList(0, 4));
   }
 
   @Test
   void logicalClocksPreventViolations() throws Exception {
     assertThat(violations(builtIn("safe/logical-clocks", 60), 60).severity())
         .isEqualTo(Severity.OK);
+  }
+
+  /** The nodes count the total and each of its five parts separately. */
+  private static void assertConflictsAddUp(Monitoring run, int seconds) {
+    List<Double> counts = conflicts(run, seconds);
+    assertThat(counts.subList(1, 6).stream().mapToDouble(each -> each).sum())
+        .as("the parts of %s at %d s", counts, seconds)
+        .isEqualTo(counts.get(0));
+    assertThat(counts.get(6)).as("the difference at %d s", seconds).isZero();
   }
 
   private static List<Double> conflicts(Monitoring run, int seconds) {

@@ -18,27 +18,44 @@ terms:
   - name: quarantined
     query: count(count by (node) (quarantined_node)) or 0 * count(store_down_members)
 
-  # increase() extrapolates, so it is used only for a node that has restarted.
+  # Each process has its own series, so these differences are exact. increase() would extrapolate.
   - name: opened
     query: |-
-      round(sum(last_over_time(conflicts_opened_total[24h])
-          - (conflicts_opened_total offset 24h or 0 * last_over_time(conflicts_opened_total[24h]))
-          unless resets(conflicts_opened_total[24h]) > 0
-        or increase(conflicts_opened_total[24h])))
+      round(sum(last_over_time(conflicts_opened_total{reason="new"}[24h])
+        - (conflicts_opened_total{reason="new"} offset 24h or 0 * last_over_time(conflicts_opened_total{reason="new"}[24h]))))
+  - name: taken-over
+    query: |-
+      round(sum(last_over_time(conflicts_opened_total{reason="taken-over"}[24h])
+        - (conflicts_opened_total{reason="taken-over"} offset 24h or 0 * last_over_time(conflicts_opened_total{reason="taken-over"}[24h]))))
+        + (sum(conflicts_open offset 24h) or vector(0))
   - name: auto-resolved
+    query: |-
+      round(sum(last_over_time(conflicts_closed_total{reason="auto-resolved"}[24h])
+        - (conflicts_closed_total{reason="auto-resolved"} offset 24h or 0 * last_over_time(conflicts_closed_total{reason="auto-resolved"}[24h]))))
+  - name: merged-by-operator
+    query: |-
+      round(sum(last_over_time(conflicts_closed_total{reason="operator"}[24h])
+        - (conflicts_closed_total{reason="operator"} offset 24h or 0 * last_over_time(conflicts_closed_total{reason="operator"}[24h]))))
+  # A process that has ended or does not answer leaves its last backlog to the others.
+  - name: handed-over
+    query: |-
+      round(sum(last_over_time(conflicts_closed_total{reason="handed-over"}[24h])
+        - (conflicts_closed_total{reason="handed-over"} offset 24h or 0 * last_over_time(conflicts_closed_total{reason="handed-over"}[24h]))))
+        + (sum(last_over_time(conflicts_open[24h]) unless conflicts_open) or vector(0))
+
+  # Before model 7, a restart resets the series, and only increase() can estimate across that.
+  - name: auto-resolved-estimate
     query: |-
       round(sum(last_over_time(conflicts_resolved_total{by!="operator"}[24h])
           - (conflicts_resolved_total{by!="operator"} offset 24h or 0 * last_over_time(conflicts_resolved_total{by!="operator"}[24h]))
           unless resets(conflicts_resolved_total{by!="operator"}[24h]) > 0
         or increase(conflicts_resolved_total{by!="operator"}[24h])))
-  - name: merged-by-operator
+  - name: merged-by-operator-estimate
     query: |-
       round(sum(last_over_time(conflicts_resolved_total{by="operator"}[24h])
           - (conflicts_resolved_total{by="operator"} offset 24h or 0 * last_over_time(conflicts_resolved_total{by="operator"}[24h]))
           unless resets(conflicts_resolved_total{by="operator"}[24h]) > 0
         or increase(conflicts_resolved_total{by="operator"}[24h])))
-  - name: accounted-for
-    query: ${auto-resolved} + ${merged-by-operator} + sum(conflict_backlog)
 
   # The factors of the confidence score. Each is 1 when healthy, and has no value without data.
   - name: mysql-servers
@@ -138,18 +155,24 @@ panels:
       # conflicts_total counts each of those writes, and is on the standup dashboard.
       # Before model 7, nodes do not count new conflicts, and the total is the sum of its parts.
       - title: conflicts (24h)
-        query: ${opened} or ${accounted-for}
+        query: ${opened} or ${auto-resolved-estimate} + ${merged-by-operator-estimate} + sum(conflict_backlog)
       - title: auto-resolved
-        query: ${auto-resolved}
+        query: ${auto-resolved} or ${auto-resolved-estimate}
       - title: merged by an operator
         limits: warn above 10, page 50
-        query: ${merged-by-operator}
+        query: ${merged-by-operator} or ${merged-by-operator-estimate}
       - title: still open
         limits: warn above 0
         query: sum(conflict_backlog)
-      # Not 0 if both sides of a partition have counted a conflict, or a crash has lost a count.
+      - title: handed to another node
+        query: ${handed-over}
+      # The rows above include them, but they came from another node, or from the day before.
+      - title: less those taken over
+        query: 0 - ${taken-over}
       - title: total minus its parts
-        query: ${opened} + (sum(conflict_backlog offset 24h) or vector(0)) - ${accounted-for}
+        query: |-
+          ${opened} + ${taken-over}
+            - ${auto-resolved} - ${merged-by-operator} - sum(conflict_backlog) - ${handed-over}
       - title: of all, queued as manual
         limits: warn above 10, page 50
         query: sum(increase(conflicts_manual_total[24h]))

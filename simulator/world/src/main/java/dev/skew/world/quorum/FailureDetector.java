@@ -33,6 +33,7 @@ final class FailureDetector {
 
   private final boolean[] suspect;
   private int suspects;
+  private long judgments;
   private long @Nullable [] suspectSinceNanos; // allocated on the first suspicion
   private int @Nullable [] missed; // allocated on the first unanswered request
 
@@ -77,6 +78,11 @@ final class FailureDetector {
   /** Whether a peer is suspected to be down or is quarantined. */
   boolean isSuspect(int place) {
     return suspect[place] || context.quarantineState.isQuarantined(place);
+  }
+
+  /** A number that grows whenever {@link #isSuspect} changes for any peer. */
+  long epoch() {
+    return judgments + context.quarantineState.epoch();
   }
 
   /** How long a peer has been suspect, or 0 if it is not. */
@@ -210,6 +216,7 @@ final class FailureDetector {
 
   private void setSuspect(int place, boolean isSuspect) {
     suspects += isSuspect ? 1 : -1; // called only on a change
+    judgments++;
     suspect[place] = isSuspect;
     if (suspectSinceNanos == null) {
       suspectSinceNanos = new long[suspect.length];

@@ -17,6 +17,7 @@ final class Replica {
   private final FailureDetector liveness;
   private final StorageEngine engine;
   private final RowTable table;
+  private final ConflictTransfers transfers;
   private By mergeSource = By.WRITER;
 
   Replica(
@@ -31,6 +32,7 @@ final class Replica {
     this.liveness = liveness;
     this.engine = engine;
     this.table = new RowTable(context);
+    this.transfers = new ConflictTransfers(context, liveness, table, this::ownsConflicts);
     log.savedRows()
         .forEach((key, row) -> context.advanceClockTo(table.put(key, row).keyspace, row));
   }
@@ -60,6 +62,10 @@ final class Replica {
 
   RowTable table() {
     return table;
+  }
+
+  ConflictTransfers transfers() {
+    return transfers;
   }
 
   /** Reads a key locally, including hints if the keyspace has a sloppy quorum. */
@@ -96,6 +102,7 @@ final class Replica {
    * @return whether the stored row changed
    */
   boolean apply(KeyedRow keyed, Cause cause) {
+    transfers.update();
     boolean isHearsay = cause == Cause.ANTI_ENTROPY && context.settings.detectsByzantine();
     Row incoming = isHearsay ? keyed.row().vouched(write -> true) : keyed.row();
     Row current = table.get(keyed.key());
@@ -190,8 +197,10 @@ final class Replica {
     if (versions > Math.max(1, before) && ownsConflicts(key)) {
       recordConflict(key, after, after);
       context.counters.add(Counter.CONFLICTS_OPENED, before > 1 ? 0 : 1);
+      transfers.onOpened(key);
     } else if (before > 1 && versions < 2 && ownsConflicts(key)) {
       context.counters.increment(counterOf(mergeSource));
+      transfers.onResolved(key);
       context.record(new StoreEvent.ConflictMerged(context.self, key, mergeSource));
     }
   }

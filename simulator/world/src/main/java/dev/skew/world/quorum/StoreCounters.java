@@ -82,6 +82,10 @@ public final class StoreCounters {
     /** Milliseconds by which those timestamps were too early, in total. */
     CAUSALITY_VIOLATION_MILLIS,
     /** Detected conflicts on a key that had no siblings before. */
-    CONFLICTS_OPENED
+    CONFLICTS_OPENED,
+    /** Conflicts that were already open when this process became responsible for their keys. */
+    CONFLICTS_TAKEN_OVER,
+    /** Conflicts that were still open when another node became responsible for their keys. */
+    CONFLICTS_HANDED_OVER
   }
 }

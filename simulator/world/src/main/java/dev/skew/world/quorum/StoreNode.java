@@ -163,6 +163,7 @@ public final class StoreNode {
     } else {
       throw new AssertionError("unknown input " + input);
     }
+    replica.transfers().update();
     return context.takeEffects();
   }
 

@@ -233,6 +233,7 @@ final class StoreDeployment extends Deployment implements DeployTargets, WriteSo
         (page, server) -> {
           metrics.collect(page, server.node(), clock);
           if (hasOrderAndPeerMetrics()) {
+            metrics.collectBacklog(page, server.node(), host.handle().life());
             metrics.collectOrder(page, server.node().counters());
             server.violations().collect(page, clock.virtualNanos());
             metrics.collectPeers(page, host.id(), server.node(), plan.ring().remaining());

@@ -12,6 +12,7 @@ import dev.skew.world.quorum.StoreCounters.Counter;
 import dev.skew.world.quorum.StoreNode;
 import dev.skew.world.topology.NodeId;
 import dev.skew.world.version.Version;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -25,7 +26,15 @@ final class StoreInHouseMetrics {
   static final Metric CONFLICTS_OPENED =
       Metric.counter(
           "conflicts_opened_total",
-          "Total number of conflicts detected by the node on a key that had no siblings.");
+          "Total number of conflicts that have entered the backlog of the process: new or"
+              + " taken-over.");
+  static final Metric CONFLICTS_CLOSED =
+      Metric.counter(
+          "conflicts_closed_total",
+          "Total number of conflicts that have left the backlog of the process: auto-resolved,"
+              + " operator or handed-over.");
+  static final Metric CONFLICTS_OPEN =
+      Metric.gauge("conflicts_open", "Number of conflicts in the backlog of the process.");
   static final Metric CONFLICTS_RESOLVED =
       Metric.counter(
           "conflicts_resolved_total", "Total number of conflicts resolved, by resolver.");
@@ -143,8 +152,31 @@ final class StoreInHouseMetrics {
         .forEach(member -> page.flag(QUARANTINED, members.of(member), true));
   }
 
+  /**
+   * Each process has its own series. PromQL can only estimate an increase across a reset, and a
+   * shared gauge would lose the last backlog of a process that has ended.
+   */
+  void collectBacklog(MetricWriter page, StoreNode node, int incarnation) {
+    StoreCounters counters = node.counters();
+    Labels process = Labels.of("incarnation", Integer.toString(incarnation));
+    Function<String, Labels> reason = name -> process.with("reason", name);
+    long autoResolved =
+        counters.get(Counter.CONFLICTS_MERGED_BY_POLICY)
+            + counters.get(Counter.CONFLICTS_MERGED_BY_WRITER);
+    page.count(CONFLICTS_OPENED, reason.apply("new"), counters.get(Counter.CONFLICTS_OPENED));
+    page.count(
+        CONFLICTS_OPENED, reason.apply("taken-over"), counters.get(Counter.CONFLICTS_TAKEN_OVER));
+    page.count(CONFLICTS_CLOSED, reason.apply("auto-resolved"), autoResolved);
+    page.count(
+        CONFLICTS_CLOSED,
+        reason.apply("operator"),
+        counters.get(Counter.CONFLICTS_MERGED_BY_OPERATOR));
+    page.count(
+        CONFLICTS_CLOSED, reason.apply("handed-over"), counters.get(Counter.CONFLICTS_HANDED_OVER));
+    page.count(CONFLICTS_OPEN, process, node.openConflicts().size());
+  }
+
   void collectOrder(MetricWriter page, StoreCounters counters) {
-    page.count(CONFLICTS_OPENED, counters.get(Counter.CONFLICTS_OPENED));
     page.count(VIOLATIONS, counters.get(Counter.CAUSALITY_VIOLATIONS));
     page.value(
         VIOLATION_SECONDS, counters.get(Counter.CAUSALITY_VIOLATION_MILLIS) / MILLIS_PER_SECOND);
