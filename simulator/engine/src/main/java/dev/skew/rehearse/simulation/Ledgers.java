@@ -1,6 +1,7 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.world.check.CheckSuite;
 import dev.skew.world.check.UpdateLedger;
 import dev.skew.world.check.WriteLedger;
@@ -23,6 +24,7 @@ public final class Ledgers {
   private final Map<Deployment, WriteLedger> started = new LinkedHashMap<>();
   private final Map<Deployment, WriteLedger> judging = new LinkedHashMap<>();
   private final List<UpdateLedger> ofUpdates = new ArrayList<>();
+  private final Map<UpdateLedger, WorkloadTarget> targets = new LinkedHashMap<>();
 
   Ledgers(Cluster cluster) {
     this.cluster = cluster;
@@ -38,7 +40,9 @@ public final class Ledgers {
       suite.judgeLossesBy(of(store));
     }
     if (isUpdated(store)) {
-      ofUpdates.add(suite.checkUpdates(of(store), cluster.queue()::nowNanos));
+      UpdateLedger ledger = suite.checkUpdates(of(store), cluster.queue()::nowNanos);
+      ofUpdates.add(ledger);
+      targets.put(ledger, store.system().target().orElseThrow());
     }
   }
 
@@ -51,6 +55,11 @@ public final class Ledgers {
   /** The ledgers of updates, one for each store that a workload updates. */
   public List<UpdateLedger> ofUpdates() {
     return Collections.unmodifiableList(ofUpdates);
+  }
+
+  /** The store whose updates are in one of {@link #ofUpdates}. */
+  public WorkloadTarget targetOf(UpdateLedger ledger) {
+    return Objects.requireNonNull(targets.get(ledger));
   }
 
   /** The ledger of a store. It finds no lost writes unless the store is a {@link LedgerSource}. */

@@ -29,6 +29,9 @@ public enum UpdateLossCause implements Keyword {
   /** The key has an earlier value again, and no update has replaced that yet. */
   OLDER_VALUE("replaced by an earlier value", "Find what wrote the earlier value again.");
 
+  private static final String KEEP_CONCURRENT_VALUES =
+      "keep and merge concurrent values, as with vector-clock versioning.";
+
   private final String phrase;
   private final String remedy;
 
@@ -37,9 +40,22 @@ public enum UpdateLossCause implements Keyword {
     this.remedy = remedy;
   }
 
-  /** What prevents such a loss, as a sentence. */
-  public String remedy() {
-    return remedy;
+  /**
+   * What prevents such a loss, in sentences.
+   *
+   * @param hasConditionalWrites whether the store offers them; fencing needs them too
+   */
+  public String remedy(boolean hasConditionalWrites) {
+    if (hasConditionalWrites) {
+      return remedy;
+    }
+    return switch (this) {
+      case CONCURRENT_UPDATE -> "Use a lock, or " + KEEP_CONCURRENT_VALUES;
+      case TWO_HOLDERS, LATE_WRITE, LOST_TOKEN ->
+          "This store cannot reject a late write. Use one that can, or " + KEEP_CONCURRENT_VALUES;
+      case STALE_READ -> "Use a stronger read, or " + KEEP_CONCURRENT_VALUES;
+      case LOST_WRITE, OLDER_VALUE -> remedy;
+    };
   }
 
   public String phrase() {

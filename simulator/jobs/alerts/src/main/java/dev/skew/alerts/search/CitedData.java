@@ -1,5 +1,7 @@
 package dev.skew.alerts.search;
 
+import dev.skew.alerts.search.FindingStory.HarmedUpdate;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.check.AcknowledgedWrite;
 import dev.skew.world.check.LedgerListener;
@@ -10,7 +12,9 @@ import dev.skew.world.check.UpdateLedger;
 import dev.skew.world.check.WriteLedger;
 import dev.skew.world.workload.Invocation;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
@@ -21,7 +25,7 @@ final class CitedData implements LedgerListener {
   private final LongPredicate isCitedTime;
   private LongSupplier nowNanos = () -> 0;
   private List<WriteLedger> ofWrites = List.of();
-  private List<UpdateLedger> ofUpdates = List.of();
+  private final Map<UpdateLedger, WorkloadTarget> ofUpdates = new LinkedHashMap<>();
   private Optional<AcknowledgedWrite> missed = Optional.empty();
 
   CitedData(LongPredicate isCitedTime) {
@@ -31,7 +35,11 @@ final class CitedData implements LedgerListener {
   void attach(Cluster cluster) {
     nowNanos = cluster.queue()::nowNanos;
     ofWrites = cluster.ledgers().judging();
-    ofUpdates = cluster.ledgers().ofUpdates();
+    ofUpdates.clear();
+    cluster
+        .ledgers()
+        .ofUpdates()
+        .forEach(each -> ofUpdates.put(each, cluster.ledgers().targetOf(each)));
     ofWrites.forEach(each -> each.listen(this));
   }
 
@@ -55,10 +63,15 @@ final class CitedData implements LedgerListener {
         .map(LostWrite::write);
   }
 
-  Optional<LostUpdate> lostUpdate() {
-    return ofUpdates.stream()
-        .flatMap(each -> each.losses().stream())
-        .filter(each -> isCitedTime.test(each.atNanos()))
-        .min(Comparator.comparingLong(LostUpdate::atNanos));
+  Optional<HarmedUpdate> lostUpdate() {
+    return ofUpdates.entrySet().stream()
+        .flatMap(each -> each.getKey().losses().stream().map(loss -> harm(loss, each.getValue())))
+        .filter(each -> isCitedTime.test(each.loss().atNanos()))
+        .min(Comparator.comparingLong(each -> each.loss().atNanos()));
+  }
+
+  private static HarmedUpdate harm(LostUpdate loss, WorkloadTarget store) {
+    boolean hasConditionalWrites = store.has(WorkloadTarget.Feature.CONDITIONAL_WRITES);
+    return new HarmedUpdate(loss, loss.cause().remedy(hasConditionalWrites));
   }
 }

@@ -22,7 +22,14 @@ public record FindingStory(
     List<String> evidence,
     List<String> losses,
     Optional<HarmedWrite> write,
-    Optional<LostUpdate> update) {
+    Optional<HarmedUpdate> update) {
+
+  /**
+   * A lost update.
+   *
+   * @param remedy what prevents the loss, of the safeguards that its store offers
+   */
+  public record HarmedUpdate(LostUpdate loss, String remedy) {}
 
   /**
    * A write with its fate.

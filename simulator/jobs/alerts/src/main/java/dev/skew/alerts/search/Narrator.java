@@ -113,9 +113,10 @@ final class Narrator implements RunListener {
     overview.faults().forEach(each -> events.add(event(each)));
     events.addAll(
         notes(report, events.isEmpty() ? 0 : events.get(0).atNanos(), violation.atNanos()));
-    Optional<LostUpdate> update =
+    Optional<FindingStory.HarmedUpdate> update =
         harm.filter(Harm.LOST_UPDATE::equals).flatMap(each -> cited.lostUpdate());
     update
+        .map(FindingStory.HarmedUpdate::loss)
         .filter(each -> each.overwrite().isPresent())
         .map(this::lockEvents)
         .ifPresent(events::addAll);

@@ -107,7 +107,7 @@ public record SearchDocument(int requestedRuns, Replay replay, boolean isVerbose
     return finding
         .story()
         .flatMap(FindingStory::update)
-        .map(update -> "Prevent the lost update of %s. %s".formatted(name, update.cause().remedy()))
+        .map(update -> "Prevent the lost update of %s. %s".formatted(name, update.remedy()))
         .orElseGet(
             () ->
                 "Replay %s with its command below. %s"

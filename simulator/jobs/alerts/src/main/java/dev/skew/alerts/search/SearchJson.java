@@ -84,14 +84,15 @@ public final class SearchJson {
     story.update().ifPresent(update -> writeLostUpdate(json.putObject("update"), update));
   }
 
-  private static void writeLostUpdate(JsonObject json, LostUpdate update) {
+  private static void writeLostUpdate(JsonObject json, FindingStory.HarmedUpdate harmed) {
+    LostUpdate update = harmed.loss();
     json.put("key", update.write().key())
         .put("value", update.value())
         .put("client", update.write().client().name())
         .putSeconds("acknowledgedAt", update.write().acknowledgedNanos())
         .putSeconds("lostAt", update.atNanos())
         .put("cause", update.cause().label())
-        .put("remedy", update.cause().remedy());
+        .put("remedy", harmed.remedy());
     update
         .overwrite()
         .ifPresent(

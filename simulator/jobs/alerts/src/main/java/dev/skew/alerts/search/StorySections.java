@@ -48,7 +48,8 @@ final class StorySections {
     return Section.of(write.headline(), Paragraph.of(String.join(" ", sentences)));
   }
 
-  private static Section update(LostUpdate update) {
+  private static Section update(FindingStory.HarmedUpdate harmed) {
+    LostUpdate update = harmed.loss();
     AcknowledgedWrite write = update.write();
     String acknowledged =
         "%s updated %s to %s, which was acknowledged at %s."
@@ -70,7 +71,7 @@ final class StorySections {
         "Lost update: " + update.cause().phrase(),
         List.of(
             Paragraph.of(acknowledged + " " + replaced),
-            Paragraph.of("Remedy: " + update.cause().remedy())));
+            Paragraph.of("Remedy: " + harmed.remedy())));
   }
 
   private static String clock(long nanos) {

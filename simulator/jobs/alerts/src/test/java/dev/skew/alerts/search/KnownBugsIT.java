@@ -108,7 +108,7 @@ class KnownBugsIT {
     SearchResult result = Searches.until(LOCK.formatted(false), 500, isPause);
 
     Finding finding = result.findings().stream().filter(isPause).findFirst().orElseThrow();
-    LostUpdate update = finding.story().flatMap(FindingStory::update).orElseThrow();
+    LostUpdate update = finding.story().flatMap(FindingStory::update).orElseThrow().loss();
     assertThat(violates(finding, Invariant.NO_LOST_UPDATES)).isTrue();
     assertThat(update.cause()).isEqualTo(UpdateLossCause.TWO_HOLDERS);
     assertThat(update.overwrite().orElseThrow().client()).isNotEqualTo(update.write().client());

@@ -145,6 +145,35 @@ class SearchReportIT {
             "Remedy: Use fencing");
   }
 
+  @Test
+  void aStoreWithoutConditionalWritesGetsARemedyThatWorksThere() throws BadFileException {
+    String store =
+        LOCK.replace("consensus", "store")
+                .replace("nodes: [", "nodes: [{ role: store, count: 3 }, ")
+            + "store: { keyspaces: [{ name: main, versioning: %s }] }";
+    SearchProperty property =
+        new SafetyProperty(List.of(), List.of(Invariant.NO_LOST_UPDATES), Map.of());
+    ScheduledFault pause = fault("pause", "client-0", 10_500, 5_000);
+    SearchTrial trial = trial(store.formatted("last-write-wins"), pause);
+    Findings findings = new Findings(runner, Workers.CALLER, "lock");
+
+    findings.add(1, property, property.violations(trial).get(0), trial, () -> true);
+
+    SearchResult result = resultOf(findings);
+    assertThat(
+            List.of(
+                text(result, /* isVerbose= */ false),
+                JsonText.of(JsonObject.of(result, SearchJson::write))))
+        .allSatisfy(
+            report ->
+                assertThat(report)
+                    .contains("cannot reject a late write", "vector-clock")
+                    .doesNotContain("Use fencing", "conditional write"));
+    SearchTrial repaired = trial(store.formatted("vector-clock"), pause);
+    assertThat(property.violations(repaired)).isEmpty();
+    assertThat(repaired.report().measures()).containsEntry("updates-lost", 0.0);
+  }
+
   private static SearchResult resultOf(Findings findings) {
     return new SearchResult(
         "lock",
