@@ -6,6 +6,7 @@ import dev.skew.rehearse.measure.Outage;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.simulation.Report.Level;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
+import dev.skew.rehearse.simulation.Report.ViolationReport;
 import dev.skew.runs.parallel.Workers;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,7 +18,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Deduplicates findings. A violation caused by known fault kinds counts toward that finding, and
- * the run's other faults are examined separately.
+ * the run's other faults are examined separately. Other kinds that shrink to the very same
+ * violation count toward it too.
  */
 final class Findings {
 
@@ -41,6 +43,7 @@ final class Findings {
     private final List<SilentAlert> silent;
     private final boolean isMinimal;
     private Optional<FindingStory> story = Optional.empty();
+    private Optional<ViolationReport> evidence = Optional.empty();
     private boolean needsEveryFault;
     private int firstRun;
     private int runs = 1;
@@ -57,6 +60,20 @@ final class Findings {
       this.timeline = timeline(smallest);
       this.silent = property instanceof PagingProperty paging ? paging.silent(smallest) : List.of();
       this.firstRun = firstRun;
+    }
+
+    /** Whether the checker cites the same operations at the same time, as in one failover. */
+    boolean hasSameEvidenceAs(Entry other) {
+      return smallest.seed() == other.smallest.seed()
+          && violation.equals(other.violation)
+          && evidence
+              .flatMap(
+                  own ->
+                      other
+                          .evidence
+                          .filter(each -> each.atNanos() == own.atNanos())
+                          .filter(each -> each.detail().equals(own.detail())))
+              .isPresent();
     }
   }
 
@@ -95,8 +112,8 @@ final class Findings {
     Entry found = new Entry(property, violation, smallest, /* isMinimal= */ true, number);
     if (smallest.schedule().hasBursts()) {
       Narrator narrator = runner.narrator(smallest.schedule(), violation.expectations());
-      found.story =
-          property.evidence(smallest, violation).map(narrator::ofInvariant).or(narrator::ofMeasure);
+      found.evidence = property.evidence(smallest, violation);
+      found.story = found.evidence.map(narrator::ofInvariant).or(narrator::ofMeasure);
       found.needsEveryFault =
           found.story.isPresent() && needsEveryFault(property, violation, smallest.schedule());
     }
@@ -172,15 +189,29 @@ final class Findings {
 
   /** All findings, most frequent first. */
   List<Finding> all() {
-
     Set<String> names = new HashSet<>();
     return entries.stream()
-        .sorted(Comparator.comparingInt(each -> -each.runs))
-        .map(each -> finding(each, names))
+        .map(this::withSameEvidence)
+        .distinct()
+        .sorted(Comparator.comparingInt(group -> -runsOf(group)))
+        .map(group -> finding(group, names))
         .toList();
   }
 
-  private Finding finding(Entry each, Set<String> names) {
+  /** An entry and those that repeat it, the one with the fewest faults first. */
+  private List<Entry> withSameEvidence(Entry entry) {
+    return entries.stream()
+        .filter(each -> each.equals(entry) || each.hasSameEvidenceAs(entry))
+        .sorted(Comparator.comparingInt(each -> each.smallest.faults().size()))
+        .toList();
+  }
+
+  private static int runsOf(List<Entry> group) {
+    return group.stream().mapToInt(each -> each.runs).sum();
+  }
+
+  private Finding finding(List<Entry> group, Set<String> names) {
+    Entry each = group.get(0);
     Schedule schedule = each.smallest;
     String kinds = schedule.faults().isEmpty() ? "no fault" : String.join("-", schedule.kinds());
     String stem = kinds.replace(' ', '-');
@@ -194,8 +225,8 @@ final class Findings {
         List.copyOf(schedule.kinds()),
         schedule.timeline(),
         each.isMinimal,
-        each.runs,
-        each.firstRun,
+        runsOf(group),
+        group.stream().mapToInt(other -> other.firstRun).min().orElseThrow(),
         schedule.seed(),
         schedule.scenario(scenario + "-" + name, each.violation.expectations()),
         each.timeline,

@@ -3,9 +3,11 @@ package dev.skew.alerts.search;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
+import dev.skew.world.check.UpdateLossCause;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Requires that invariants hold.
@@ -21,7 +23,7 @@ record SafetyProperty(
 
   @Override
   public List<PropertyViolation> violations(SearchTrial trial) {
-    return trial.report().violations().stream()
+    return reports(trial)
         .flatMap(report -> invariants.stream().filter(each -> isViolatedBy(each, report)))
         .distinct()
         .map(this::violation)
@@ -32,9 +34,28 @@ record SafetyProperty(
   public Optional<ViolationReport> evidence(SearchTrial trial, PropertyViolation violation) {
     List<Invariant> violated =
         invariants.stream().filter(each -> violation(each).equals(violation)).toList();
-    return trial.report().violations().stream()
+    return reports(trial)
         .filter(report -> violated.stream().anyMatch(each -> isViolatedBy(each, report)))
         .findFirst();
+  }
+
+  /** An update that was lost with its write is no second violation if lost writes are one. */
+  private Stream<ViolationReport> reports(SearchTrial trial) {
+    List<ViolationReport> all = trial.report().violations();
+    boolean hasLostWrites =
+        invariants.contains(Invariant.ACKNOWLEDGED_WRITES)
+            && all.stream().anyMatch(each -> isViolatedBy(Invariant.ACKNOWLEDGED_WRITES, each));
+    return all.stream().filter(each -> !(hasLostWrites && repeatsLostWrites(each)));
+  }
+
+  /** Each cause of lost updates has its own report, whose first line ends with that cause. */
+  private static boolean repeatsLostWrites(ViolationReport report) {
+    return Invariant.NO_LOST_UPDATES.label().equals(report.invariant())
+        && report
+            .detail()
+            .lines()
+            .limit(1)
+            .anyMatch(line -> line.endsWith(UpdateLossCause.LOST_WRITE.phrase()));
   }
 
   /** A run allows the violation of an enforced invariant only where the scenario leaves it open. */

@@ -1,6 +1,7 @@
 package dev.skew.alerts.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import dev.skew.alerts.search.Exposure.Failovers;
 import dev.skew.alerts.search.Exposure.Gap;
@@ -50,6 +51,16 @@ class SearchReportIT {
           update: { work: 500ms, conditional: false, lock: { ttl: 3s } }
           start: 3s
           stop: 22s
+      """;
+
+  private static final String ASYNCHRONOUS =
+      """
+      name: asynchronous
+      duration: 45s
+      topology: { nodes: [{ role: postgres, count: 2 }, { role: etcd, count: 3 }] }
+      postgres: { patroni: { synchronousMode: "off" } }
+      workloads:
+        - { name: w, target: postgres, open: { rate: 2/s }, update: {}, route: leader, start: 2s }
       """;
 
   private final TrialRunner runner =
@@ -127,8 +138,7 @@ class SearchReportIT {
 
   @Test
   void theStoryOfALostUpdateHasItsLocksAndItsRemedy() throws BadFileException {
-    SearchProperty property =
-        new SafetyProperty(List.of(), List.of(Invariant.NO_LOST_UPDATES), Map.of());
+    SearchProperty property = checking(Invariant.NO_LOST_UPDATES);
     SearchTrial trial = trial(LOCK, fault("pause", "client-0", 10_500, 5_000));
     Findings findings = new Findings(runner, Workers.CALLER, "lock");
 
@@ -151,8 +161,7 @@ class SearchReportIT {
         LOCK.replace("consensus", "store")
                 .replace("nodes: [", "nodes: [{ role: store, count: 3 }, ")
             + "store: { keyspaces: [{ name: main, versioning: %s }] }";
-    SearchProperty property =
-        new SafetyProperty(List.of(), List.of(Invariant.NO_LOST_UPDATES), Map.of());
+    SearchProperty property = checking(Invariant.NO_LOST_UPDATES);
     ScheduledFault pause = fault("pause", "client-0", 10_500, 5_000);
     SearchTrial trial = trial(store.formatted("last-write-wins"), pause);
     Findings findings = new Findings(runner, Workers.CALLER, "lock");
@@ -172,6 +181,62 @@ class SearchReportIT {
     SearchTrial repaired = trial(store.formatted("vector-clock"), pause);
     assertThat(property.violations(repaired)).isEmpty();
     assertThat(repaired.report().measures()).containsEntry("updates-lost", 0.0);
+  }
+
+  @Test
+  void updatesThatAFailoverLosesCountAsLostWritesIfThoseAreChecked() throws BadFileException {
+    SearchTrial failover = trial(ASYNCHRONOUS, partition("both"));
+    SearchProperty ofUpdates = checking(Invariant.NO_LOST_UPDATES);
+
+    assertThat(
+            checking(Invariant.ACKNOWLEDGED_WRITES, Invariant.NO_LOST_UPDATES).violations(failover))
+        .map(PropertyViolation::description)
+        .containsExactly(Invariant.ACKNOWLEDGED_WRITES.meaning());
+    assertThat(ofUpdates.violations(failover))
+        .map(PropertyViolation::description)
+        .containsExactly(Invariant.NO_LOST_UPDATES.meaning());
+  }
+
+  @Test
+  void twoFaultsThatCauseTheSameFailoverGiveOneFinding() throws BadFileException {
+    SearchProperty property = checking(Invariant.ACKNOWLEDGED_WRITES);
+    Findings findings = new Findings(runner, Workers.CALLER, "asynchronous");
+    FaultKind freeze =
+        new FaultKind(
+            "freeze",
+            "chaos postgres freeze-patroni",
+            List.of(""),
+            "--nodes",
+            List.of("postgres-0"));
+    List<ScheduledFault> faults =
+        List.of(
+            partition("both"),
+            partition("outbound"),
+            new ScheduledFault(freeze, 0, 0, 10_000, 35_000));
+
+    for (int i = 0; i < faults.size(); i++) {
+      SearchTrial trial = trial(ASYNCHRONOUS, faults.get(i));
+      findings.add(i + 1, property, property.violations(trial).get(0), trial, () -> true);
+    }
+
+    assertThat(findings.all())
+        .extracting(Finding::title, Finding::runs)
+        .containsExactly(tuple("partition both", 2), tuple("freeze", 1));
+  }
+
+  private static SearchProperty checking(Invariant... invariants) {
+    return new SafetyProperty(List.of(), List.of(invariants), Map.of());
+  }
+
+  private static ScheduledFault partition(String direction) {
+    FaultKind kind =
+        new FaultKind(
+            "partition " + direction,
+            "chaos network partition",
+            List.of("--direction " + direction),
+            "--nodes",
+            List.of("postgres-0"));
+    return new ScheduledFault(kind, 0, 0, 10_000, 30_000);
   }
 
   private static SearchResult resultOf(Findings findings) {
