@@ -8,6 +8,8 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TestScenarios;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recorded responses that no longer fit the incident once an action item has changed it. */
 class ChangedResponsesIT {
@@ -29,9 +31,11 @@ class ChangedResponsesIT {
     assertThat(outcome.summary()).contains("no reason for \"The queue is purged\"");
   }
 
-  @Test
-  void aRepairThatSacrificesDataRunsWhileManyRequestsStillFail() {
-    ItemOutcome outcome = withJobsThatNeedNoAds("30%");
+  /** The other requests still fail. From a quarter of them, the responders keep their reason. */
+  @ParameterizedTest
+  @ValueSource(strings = {"30%", "70%"})
+  void aRepairThatSacrificesDataRunsWhileManyRequestsStillFail(String shareOfJobs) {
+    ItemOutcome outcome = withJobsThatNeedNoAds(shareOfJobs);
 
     assertThat(outcome.verdict()).as(outcome.summary()).startsWith("trade-off");
     assertThat(outcome.summary()).contains("messages were purged").doesNotContain("no reason for");
