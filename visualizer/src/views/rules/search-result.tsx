@@ -41,6 +41,7 @@ export function SearchResult(props: { job: ReturnType<typeof useJob<"search">> }
       {result && (
         <>
           <p className={styles.verdict}>{verdict(result, over)}</p>
+          {over && <Gaps report={result} />}
           <MonitoringNotes
             of={{ ...data, notes: [...(result.warnings ?? []), ...(data.notes ?? [])] }}
           />
@@ -55,15 +56,32 @@ export function SearchResult(props: { job: ReturnType<typeof useJob<"search">> }
   );
 }
 
-function verdict({ findings, broken, runs, failure }: Report, isOver: boolean): string {
+function verdict({ findings, broken, runs, failure, gaps = [] }: Report, isOver: boolean): string {
   if (failure !== undefined) {
     return `No alert can page: ${failure}`;
   }
   if (findings.length === 0) {
-    return isOver ? `No blind spots found in ${plural(runs, "run")}.` : "No blind spots so far.";
+    const caveat = gaps.length > 0 ? ", but the search is incomplete" : "";
+    return isOver
+      ? `No blind spots found in ${plural(runs, "run")}${caveat}.`
+      : "No blind spots so far.";
   }
   const spots = plural(findings.length, "blind spot");
   return `${spots}: the SLO was violated without a page in ${broken} of ${plural(runs, "run")}.`;
+}
+
+/** What happened too rarely to count as tested. Until the search is over, that can still change. */
+function Gaps(props: { report: Report }) {
+  const { gaps = [] } = props.report;
+  return gaps.length === 0 ? null : (
+    <Panel title="Not tested enough">
+      {gaps.map(({ text, advice }) => (
+        <p key={text}>
+          {text} {advice}
+        </p>
+      ))}
+    </Panel>
+  );
 }
 
 /** Alerts that cannot detect any outage in this scenario. */
