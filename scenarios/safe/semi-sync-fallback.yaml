@@ -1,8 +1,9 @@
 name: semi-sync-fallback-safe
 teaches: "semisynchronous replication with a very long timeout blocks commits, and a failover loses none"
 description: >
-  With a very long timeout, semisynchronous replication loses nothing. The faults are the same as in
-  unsafe/semi-sync-fallback. Commits wait for as long as the partition lasts.
+  With a very long timeout, a failover to the only replica loses nothing. The faults are the same as
+  in unsafe/semi-sync-fallback. Commits wait for as long as the partition lasts. With more replicas,
+  a failover must also stop the old primary and choose the most advanced one.
 duration: 45s
 
 topology:

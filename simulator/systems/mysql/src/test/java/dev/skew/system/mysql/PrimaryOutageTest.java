@@ -79,6 +79,22 @@ class PrimaryOutageTest {
     assertThat(measured(report, "transactions-lost") > 0).isEqualTo(areLost);
   }
 
+  @ParameterizedTest
+  @CsvSource({"mysql-1, true", "mysql-2, false"})
+  void semiSyncLosesWritesIfAStaleReplicaIsPromoted(String successor, boolean areLost) {
+    Report report =
+        simulate(
+            SERVERS.replace("100s", "20s").replace("count: 2", "count: 3")
+                + "replication: { server: { semiSync: true, semiSyncTimeout: 10d } }",
+            at(5, "chaos network partition --nodes mysql-0 --peers mysql-1"),
+            at(10, "chaos node crash --nodes mysql-0"),
+            at(11, "chaos replication promote --node " + successor + " --force"));
+
+    assertThat(report.timeline())
+        .anyMatch(line -> line.text().startsWith(successor + " force-promoted"));
+    assertThat(measured(report, "transactions-lost") > 0).isEqualTo(areLost);
+  }
+
   @Test
   void theTimelineSaysThatADemotedPrimaryWaitsForNoReplica() {
     Report report =
