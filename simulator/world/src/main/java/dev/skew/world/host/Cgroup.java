@@ -2,6 +2,7 @@ package dev.skew.world.host;
 
 import static dev.skew.kernel.Checks.check;
 
+import dev.skew.kernel.Horizon;
 import dev.skew.kernel.SimTime;
 import dev.skew.world.application.Processor;
 
@@ -67,7 +68,7 @@ public final class Cgroup implements Processor {
 
   /** How long a CPU takes for some work. */
   long runningNanos(long workNanos) {
-    return slowdown == 1 ? workNanos : Math.round(workNanos * slowdown);
+    return slowdown == 1 ? workNanos : Horizon.round(workNanos * slowdown);
   }
 
   @Override
@@ -78,7 +79,7 @@ public final class Cgroup implements Processor {
   @Override
   public long elapsedNanos(long nowNanos, long workNanos, int count) {
     long budget = budgetMicros();
-    long left = workNanos * count / 1_000;
+    long left = Horizon.times(workNanos, count) / 1_000;
     // The requests of a sample really arrive over time, so they are spread over a second.
     long share = (left + PERIODS_PER_SECOND - 1) / PERIODS_PER_SECOND;
     long endNanos = nowNanos;
@@ -108,7 +109,9 @@ public final class Cgroup implements Processor {
   private long leastNanos(long workNanos, int count) {
     long fullPeriods = isResponsive && count > 1 ? (workNanos / 1_000 - 1) / budgetMicros() : 0;
     long restNanos = workNanos - fullPeriods * budgetMicros() * 1_000;
-    return Math.max(runningNanos(workNanos), fullPeriods * PERIOD_NANOS + runningNanos(restNanos));
+    return Math.max(
+        runningNanos(workNanos),
+        Horizon.times(PERIOD_NANOS, fullPeriods) + runningNanos(restNanos));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.skew.world.node;
 
+import dev.skew.kernel.Horizon;
 import dev.skew.kernel.RandomSource;
 import dev.skew.world.network.Latency;
 
@@ -108,7 +109,7 @@ public final class HostProcessors {
       }
     }
     long startNanos = afterStall(Math.max(nowNanos, freeAtNanos[core]) + turnNanos());
-    freeAtNanos[core] = startNanos + costNanos;
+    freeAtNanos[core] = nowNanos + Horizon.limit(startNanos - nowNanos + costNanos);
     return freeAtNanos[core];
   }
 

@@ -1,6 +1,7 @@
 package dev.skew.world.node;
 
 import dev.skew.kernel.EventTarget;
+import dev.skew.kernel.Horizon;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.world.application.Processor;
 import dev.skew.world.clock.NodeClock;
@@ -275,7 +276,7 @@ final class Machine implements NodeContext {
   /** The queueing delay of new work, assuming the median service time. */
   long waitNanos() {
     return Math.max(0, busyUntilNanos - nowNanos())
-        + Math.round(backlog.size() * medianCostNanos());
+        + Horizon.round(backlog.size() * medianCostNanos());
   }
 
   private double medianCostNanos() {
@@ -301,7 +302,8 @@ final class Machine implements NodeContext {
         sampleNanos(setup.service().message()) * shared.coldness(nowNanos() - busyUntilNanos);
     boolean isMessage = work instanceof NodeActor.Deliver;
     busyUntilNanos =
-        shared.serve(nowNanos(), useCpu(Math.round(isMessage ? cost : cost / MESSAGE_PER_WAKE_UP)));
+        shared.serve(
+            nowNanos(), useCpu(Horizon.round(isMessage ? cost : cost / MESSAGE_PER_WAKE_UP)));
   }
 
   @Override
@@ -312,7 +314,7 @@ final class Machine implements NodeContext {
   @Override
   public void countMessages(int count) {
     if (count > 0) {
-      useCpu(count * sampleNanos(setup.service().message()));
+      useCpu(Horizon.times(sampleNanos(setup.service().message()), count));
     }
   }
 
@@ -337,7 +339,7 @@ final class Machine implements NodeContext {
   private long useCpu(long nanos) {
     handle.useCpu(nanos);
     cpuLoad.addWork(nanos * pressure.cpuFactor());
-    return Math.round(nanos * pressure.cpuFactor());
+    return Horizon.round(nanos * pressure.cpuFactor());
   }
 
   private void wakeWhenFree() {
@@ -396,7 +398,7 @@ final class Machine implements NodeContext {
   }
 
   private long sampleNanos(Latency latency) {
-    return Math.round(latency.sampleNanos(setup.random().nextDouble()) * slowdown);
+    return Horizon.round(latency.sampleNanos(setup.random().nextDouble()) * slowdown);
   }
 
   @Override

@@ -201,7 +201,8 @@ public final class NodeHandle {
   }
 
   void useCpu(long nanos) {
-    cpuNanos += nanos;
+    // Each incarnation can be charged up to the horizon, and readers add other CPU time.
+    cpuNanos = Math.min(cpuNanos + nanos, Long.MAX_VALUE / 2);
   }
 
   void setStatus(ProcessStatus value) {

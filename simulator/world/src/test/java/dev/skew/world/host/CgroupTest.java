@@ -3,6 +3,7 @@ package dev.skew.world.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.kernel.Horizon;
 import dev.skew.kernel.SimTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,6 +31,15 @@ class CgroupTest {
     assertThat(cgroup.elapsedNanos(0, 10 * MS, 1)).isEqualTo(510 * MS);
     cgroup.account(SimTime.SECOND);
     assertThat(List.of(cgroup.throttledPeriods(), cgroup.periods())).containsExactly(5L, 6L);
+  }
+
+  @Test
+  void anExtremeSlowdownDelaysASampleToTheHorizon() {
+    Cgroup cgroup = new Cgroup(0, 0, 0, 4, true);
+    cgroup.slowDown(1e15);
+
+    assertThat(cgroup.elapsedNanos(0, Horizon.NANOS, 10_000))
+        .isBetween(Horizon.NANOS, 2 * Horizon.NANOS);
   }
 
   @Test

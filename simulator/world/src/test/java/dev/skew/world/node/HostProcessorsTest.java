@@ -2,6 +2,7 @@ package dev.skew.world.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.kernel.Horizon;
 import dev.skew.kernel.Seed;
 import dev.skew.world.network.Latency;
 import dev.skew.world.node.HostProcessors.Contention;
@@ -25,6 +26,15 @@ class HostProcessorsTest {
     long third = host.serve(0, 100);
 
     assertThat(new long[] {first, second, third}).containsExactly(100, 100, 200);
+  }
+
+  @Test
+  void theBacklogOfACoreEndsAtTheHorizon() {
+    HostProcessors host = host(1, Contention.NONE);
+
+    for (int i = 0; i < 300; i++) {
+      assertThat(host.serve(5, Horizon.NANOS)).isEqualTo(5 + Horizon.NANOS);
+    }
   }
 
   @Test

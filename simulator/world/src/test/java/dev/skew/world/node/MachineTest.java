@@ -157,6 +157,19 @@ class MachineTest {
         .containsExactly("message 1@1000", "message 2@1030", "message 3@2000", "message 4@2010");
   }
 
+  @Test
+  void anExtremeSlowdownKeepsTheCpuBusy() {
+    MachineFixture fixture = MachineFixture.running();
+
+    fixture.tell(new NodeActor.SlowDown(1e20));
+    fixture.deliver(1);
+    fixture.deliver(2);
+    fixture.runFor(SimTime.MINUTE);
+
+    assertThat(fixture.events).containsExactly("message 1@1000");
+    assertThat(fixture.handle.waitNanos()).isGreaterThan(SimTime.MINUTE);
+  }
+
   // ---- time
 
   @Test

@@ -1,5 +1,6 @@
 package dev.skew.system.host;
 
+import dev.skew.kernel.Horizon;
 import dev.skew.kernel.Reason;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Fault;
@@ -210,7 +211,8 @@ final class NodeFaults {
       for (Slow slow : active.activeOn(node, Slow.class)) {
         factor *= slow.factor();
       }
-      active.targets().slow(node, factor);
+      // This takes even a nanosecond to the horizon, and keeps the product finite.
+      active.targets().slow(node, Math.min(factor, (double) Horizon.NANOS));
     }
   }
 
