@@ -1,5 +1,6 @@
 package dev.skew.world.service;
 
+import dev.skew.kernel.Horizon;
 import dev.skew.world.sampling.LoadGauge;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,11 +14,16 @@ final class CpuWork {
   /** The work of some requests of one handler. It is compared by identity. */
   static final class Piece {
     private final String handler;
+    private final long healthyNanos;
     private final int count;
     private final Runnable done;
 
-    Piece(String handler, int count, Runnable done) {
+    /**
+     * @param healthyNanos the processing time of each request without any slowdown
+     */
+    Piece(String handler, long healthyNanos, int count, Runnable done) {
       this.handler = handler;
+      this.healthyNanos = healthyNanos;
       this.count = count;
       this.done = done;
     }
@@ -51,9 +57,17 @@ final class CpuWork {
     this.load = context.sampling.gauge("the CPU of " + context.service().name());
   }
 
-  /** The factor by which faults and defects now multiply the work of a handler. */
-  double slowdownOf(String handler) {
-    return context.service().trouble().slowness() * context.defects().slowdown(handler);
+  /**
+   * The factor by which faults and defects now multiply some work of a handler. The horizon limits
+   * the factor instead of the product, so that a division restores the work after a repair.
+   */
+  double slowdownOf(String handler, long healthyNanos) {
+    double factor = context.service().trouble().slowness() * context.defects().slowdown(handler);
+    return Math.min(factor, (double) Horizon.NANOS / Math.max(1, healthyNanos));
+  }
+
+  private double slowdownOf(Piece piece) {
+    return slowdownOf(piece.handler, piece.healthyNanos);
   }
 
   /**
@@ -66,7 +80,7 @@ final class CpuWork {
     long nowNanos = context.nowNanos();
     reportLoad((double) workNanos * piece.count / context.cpu.cores());
     long elapsedNanos = context.cpu.elapsedNanos(nowNanos, workNanos, piece.count);
-    double slowdown = slowdownOf(piece.handler);
+    double slowdown = slowdownOf(piece);
     boolean isDelayed = elapsedNanos > workNanos;
     if (slowdown <= 1 && !isDelayed) {
       context.after(elapsedNanos + waitNanos, piece.done);
@@ -103,7 +117,7 @@ final class CpuWork {
   void onConfigured() {
     boolean isFaster =
         backlog.entrySet().stream()
-            .anyMatch(each -> slowdownOf(each.getKey().handler) < each.getValue().slowdown());
+            .anyMatch(each -> slowdownOf(each.getKey()) < each.getValue().slowdown());
     if (isFaster
         && backlog.values().stream().anyMatch(Plan::isDelayed)
         && context.cpu.withdrawWork(context.nowNanos())) {
@@ -116,7 +130,7 @@ final class CpuWork {
   private void resume(Piece piece, Plan plan) {
     plan.timer().cancel();
     long nowNanos = context.nowNanos();
-    long workNanos = Math.round(plan.workNanos() * slowdownOf(piece.handler) / plan.slowdown());
+    long workNanos = Math.round(plan.workNanos() * slowdownOf(piece) / plan.slowdown());
     long cpuEndNanos = Math.max(nowNanos, plan.cpuEndNanos());
     start(
         piece,

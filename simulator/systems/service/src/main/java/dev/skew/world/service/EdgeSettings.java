@@ -1,6 +1,6 @@
 package dev.skew.world.service;
 
-import dev.skew.kernel.SimTime;
+import dev.skew.kernel.Horizon;
 
 /**
  * How one service calls another.
@@ -23,7 +23,7 @@ public record EdgeSettings(
     OutlierDetector.Settings outliers) {
 
   /** Longer than any run, but small enough that sums do not overflow. */
-  public static final long NO_TIMEOUT_NANOS = 365 * 24 * 60 * SimTime.MINUTE;
+  public static final long NO_TIMEOUT_NANOS = Horizon.NANOS;
 
   public EdgeSettings {
     if (timeoutNanos <= 0 || bulkhead < 0) {

@@ -1,6 +1,7 @@
 package dev.skew.world.service;
 
 import dev.skew.kernel.Counts;
+import dev.skew.kernel.Horizon;
 import dev.skew.world.network.Latency;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,13 +42,13 @@ final class Workbench {
    * @param failed receives the others
    */
   void work(Job job, int count, Latency duration, IntConsumer passed, Continuation failed) {
-    double slowdown = cpu.slowdownOf(job.handler);
-    long workNanos = Math.round(duration.sampleNanos(context.random.nextDouble()) * slowdown);
+    long healthyNanos = duration.sampleNanos(context.random.nextDouble());
+    long workNanos = Math.round(healthyNanos * cpu.slowdownOf(job.handler, healthyNanos));
     long blockNanos = context.defects().blockNanos(job.handler);
     if (blockNanos > 0) {
       loop.block(blockNanos, count);
     }
-    long waitNanos = Math.round(workNanos * (context.defects().waiting(job.handler) - 1));
+    long waitNanos = Horizon.round(workNanos * (context.defects().waiting(job.handler) - 1));
     Runnable done = () -> onDone(job, count, workNanos + waitNanos, passed, failed);
     if (job.isInternal()) {
       // A scheduled job spends its time waiting, and would otherwise hold up the requests.
@@ -55,7 +56,7 @@ final class Workbench {
     } else {
       long cpuNanos = Math.round(workNanos * context.server.cpuShare());
       long idleNanos = blockNanos + waitNanos + workNanos - cpuNanos;
-      cpu.start(new CpuWork.Piece(job.handler, count, done), cpuNanos, idleNanos);
+      cpu.start(new CpuWork.Piece(job.handler, healthyNanos, count, done), cpuNanos, idleNanos);
     }
   }
 
