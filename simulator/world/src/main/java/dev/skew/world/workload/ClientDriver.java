@@ -1,5 +1,6 @@
 package dev.skew.world.workload;
 
+import dev.skew.kernel.Horizon;
 import dev.skew.kernel.RandomSource;
 import dev.skew.kernel.SequenceMap;
 import dev.skew.world.kv.ClientRequest;
@@ -374,7 +375,7 @@ final class ClientDriver {
   }
 
   private void send(PendingOperation operation, @Nullable NodeId node) {
-    long timeoutNanos = (long) (operation.timeoutNanos * timeoutFactor);
+    long timeoutNanos = Horizon.truncate(operation.timeoutNanos * timeoutFactor);
     setup.counters().onSent(operation.attempts > 1, timeoutNanos);
     operation.sentNanos = timers.nowNanos();
     pending.put(operation.requestId, operation);

@@ -1,5 +1,6 @@
 package dev.skew.world.workload;
 
+import dev.skew.kernel.Horizon;
 import dev.skew.kernel.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,7 @@ final class LoadSchedule {
         // Staggers the sessions, which would otherwise stay synchronized.
         double offset = arrivals.nextDouble() * Math.max(closed.paceNanos(), closed.thinkNanos());
         if (!sessions[i].busy) {
-          long due = timers.nowNanos() + (long) (offset / loadFactor);
+          long due = timers.nowNanos() + Horizon.truncate(offset / loadFactor);
           sessions[i].beginHandle = timers.beginAt(due, i);
         }
       }
@@ -164,10 +165,12 @@ final class LoadSchedule {
     double thinkNanos =
         closed.thinkNanos() == 0 ? 0 : arrivals.nextExponential() * closed.thinkNanos();
     Session session = sessions[sessionNumber];
-    long paced = session.lastBeginNanos + (long) (closed.paceNanos() / loadFactor);
+    long paced = session.lastBeginNanos + Horizon.truncate(closed.paceNanos() / loadFactor);
     boolean tookNoTime = timers.nowNanos() == session.lastBeginNanos;
     long afterThinkTime =
-        timers.nowNanos() + (tookNoTime ? LOOPBACK_NANOS : 0) + (long) (thinkNanos / loadFactor);
+        timers.nowNanos()
+            + (tookNoTime ? LOOPBACK_NANOS : 0)
+            + Horizon.truncate(thinkNanos / loadFactor);
     session.beginHandle = timers.beginAt(Math.max(paced, afterThinkTime), sessionNumber);
   }
 }

@@ -118,6 +118,36 @@ class ClientDriverTest {
   }
 
   @Test
+  void aTinyLoadFactorLetsAClosedLoopWait() {
+    Arrival arrival = new Arrival.ClosedLoop(1, 5 * MILLI, 5 * MILLI);
+    LoadRig rig =
+        new LoadRig(
+            LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), r -> Reply.ok(MILLI));
+    rig.driver().load().start();
+    rig.runFor(SECOND);
+    int before = rig.invocations.size();
+
+    rig.driver().load().scaleLoad(1e-20);
+    rig.runFor(SECOND);
+
+    assertThat(before).isPositive();
+    assertThat(rig.invocations.size() - before).isLessThanOrEqualTo(1); // which was already due
+  }
+
+  @Test
+  void anExtremeTimeoutFactorLetsARequestWait() {
+    Arrival arrival = new Arrival.ClosedLoop(1, 5 * MILLI, 0);
+    LoadRig rig =
+        new LoadRig(LoadRig.profile(arrival, LoadRig.halfReads(), LONG_TIMEOUT), request -> null);
+
+    rig.driver().scaleTimeouts(1e12);
+    rig.driver().load().start();
+    rig.runFor(10 * SECOND);
+
+    assertThat(rig.invocations).hasSize(1);
+  }
+
+  @Test
   void closedLoopHasAtMostOneOperationInFlightPerSession() {
     Arrival arrival = new Arrival.ClosedLoop(8, 5 * MILLI, 0);
     LoadRig rig =
