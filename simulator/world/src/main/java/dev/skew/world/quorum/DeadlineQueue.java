@@ -1,5 +1,6 @@
 package dev.skew.world.quorum;
 
+import dev.skew.kernel.Horizon;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 
@@ -67,7 +68,7 @@ final class DeadlineQueue {
   }
 
   long timeoutNanos() {
-    return factor == 1 ? delayNanos : (long) (delayNanos * factor);
+    return factor == 1 ? delayNanos : Horizon.truncate(delayNanos * factor);
   }
 
   private long nextDueNanos() {
