@@ -15,6 +15,7 @@ import scala.concurrent.ExecutionContext$;
 import scala.concurrent.ExecutionContextExecutor;
 import scala.concurrent.Future;
 import scala.concurrent.duration.Duration;
+import scala.concurrent.impl.CompletionLatch;
 
 /** Stands in for the calls with which Pekko and Scala get threads, wait, or read their defaults. */
 public final class PekkoCalls {
@@ -41,6 +42,15 @@ public final class PekkoCalls {
       throw process.stop(Hazard.BLOCKING.at("Await.result"));
     }
     return future.value().get().get();
+  }
+
+  /** Any other Await gets to its latch only if the future is not complete. */
+  public static void acquireSharedInterruptibly(CompletionLatch<?> latch, int unused) {
+    throw SimulatedProcess.current().stop(Hazard.BLOCKING.at("Await"));
+  }
+
+  public static boolean tryAcquireSharedNanos(CompletionLatch<?> latch, int unused, long nanos) {
+    throw SimulatedProcess.current().stop(Hazard.BLOCKING.at("Await"));
   }
 
   public static Config defaultReference() {

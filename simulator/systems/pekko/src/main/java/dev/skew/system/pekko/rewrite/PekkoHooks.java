@@ -16,6 +16,7 @@ final class PekkoHooks {
   private static final String PEKKO = "org/apache/pekko/";
   private static final String ARTERY_TCP = PEKKO + "remote/artery/tcp/ArteryTcpTransport";
   private static final String BUFFER_POOL = PEKKO + "remote/artery/EnvelopeBufferPool";
+  private static final String AWAIT_LATCH = "scala/concurrent/impl/CompletionLatch";
   private static final String ANY_CALLER = "";
   private static final List<String> COUNTERS =
       List.of(
@@ -34,6 +35,8 @@ final class PekkoHooks {
           new Redirect(
               PEKKO, PEKKO + "dispatch/ExecutorServiceFactory", "createExecutorService", CALLS),
           new Redirect(PEKKO, "scala/concurrent/Await$", "result", CALLS),
+          new Redirect(ANY_CALLER, AWAIT_LATCH, "acquireSharedInterruptibly", CALLS),
+          new Redirect(ANY_CALLER, AWAIT_LATCH, "tryAcquireSharedNanos", CALLS),
           new Redirect(PEKKO, "com/typesafe/config/ConfigFactory", "defaultReference", CALLS),
           new Redirect(ANY_CALLER, "scala/concurrent/ExecutionContext$", "global", CALLS),
           new Redirect(ARTERY_TCP, PEKKO + "stream/scaladsl/Tcp", "bind", TCP),

@@ -43,8 +43,6 @@ final class Refusals {
           rule(BLOCKING, "java.util.concurrent.TimeUnit", "sleep|timedJoin|timedWait"),
           rule(BLOCKING, "java.util.concurrent.locks.Condition", "await.*"),
           rule(BLOCKING, "java.util.concurrent.locks.LockSupport", "park.*"),
-          // Scala's Await creates this latch only for a future that is not complete.
-          rule(BLOCKING, "scala.concurrent.impl.CompletionLatch", NEW),
           rule(SOCKET, "com.sun.net.httpserver.HttpServer", "create"),
           rule(SOCKET, "java.net.DatagramSocket", NEW),
           rule(SOCKET, "java.net.InetAddress", "getAllByName"),
