@@ -64,6 +64,34 @@ class LedgerCasesIT {
     assertThat(run(Store.MYSQL, BUSY_KEYS + ", start: 8s", timeline).lost()).isEmpty();
   }
 
+  /** mysql-1 applies the writes of mysql-2 on top of those that return with mysql-0. */
+  @Test
+  void aMysqlPrimaryWithTwoHistoriesLosesTheReturnedWritesThatItHasOverwritten() {
+    String scenario =
+        """
+        name: case
+        duration: 15s
+        topology: { nodes: [{ role: mysql, count: 3 }, { role: client, count: 2 }, { role: service, service: web, count: 2 }] }
+        links: { default: { latency: 1ms } }
+        replication: { heartbeat: 1s, netTimeout: 3s, connectRetry: 1s, takeoverTimeout: 5s, server: { semiSync: false } }
+        services:
+          graph: [{ name: web, endpoints: [{ name: POST /, calls: [mysql] }, { name: GET /, calls: [mysql] }] }]
+        workloads: [{ name: users, target: services, open: { rate: 8/s }, keys: { count: 5 } }]
+        timeline:
+          - { at: 7533ms, fault: chaos network partition --duration 100ms --nodes mysql-2 }
+          - { at: 7543ms, fault: chaos replication promote --force --node mysql-2 }
+          - { at: 8376ms, fault: chaos network partition --duration 1000ms --nodes mysql-0 }
+          - { at: 8936ms, fault: chaos replication follow --force --nodes mysql-0 --source mysql-2 }
+          - { at: 9396ms, fault: chaos replication promote --force --node mysql-0 }
+          - { at: 13833ms, fault: chaos replication promote --force --node mysql-1 }
+        """;
+
+    InspectedRun run = InspectedRun.of(Store.MYSQL, scenario + RandomScenario.expectations());
+
+    assertThat(run.ledger()).isEqualTo(run.naive());
+    assertThat(run.ledger().lost()).isNotEmpty();
+  }
+
   @Test
   void postgresCountsThePrimaryPromotedLastAgainAfterItsRestart() {
     String timeline =

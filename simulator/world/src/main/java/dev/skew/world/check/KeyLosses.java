@@ -48,6 +48,11 @@ final class KeyLosses {
       return holders.stream().anyMatch(holder -> history.includes(holder.history));
     }
 
+    /** Whether a history has had the write, even if another branch was applied on top of it. */
+    boolean precedes(HistoryMark history) {
+      return holders.stream().anyMatch(holder -> history.descendsFrom(holder.history));
+    }
+
     /** Whether a history has the write, and ends in a value that is not older. */
     boolean isKeptBy(HistoryMark history, long valueNanos) {
       return write().startNanos() <= valueNanos && isIn(history);
@@ -128,10 +133,7 @@ final class KeyLosses {
 
   /** The value of a lost write also brings back the writes that it had replaced. */
   private List<LostWrite> restoreByValue(long valueNanos, Optional<HistoryMark> leader) {
-    List<Loss> undone =
-        lost.acknowledgedAfter(valueNanos - longestDelayNanos - 1).stream()
-            .filter(each -> each.isUndoneBy(valueNanos))
-            .toList();
+    List<Loss> undone = undoneBy(valueNanos);
     if (undone.isEmpty()) {
       return List.of();
     }
@@ -147,6 +149,12 @@ final class KeyLosses {
             each.isUndoneBy(valueNanos)
                 || origins.stream().anyMatch(origin -> each.isKeptBy(origin, valueNanos)),
         leader);
+  }
+
+  private List<Loss> undoneBy(long valueNanos) {
+    return lost.acknowledgedAfter(valueNanos - longestDelayNanos - 1).stream()
+        .filter(each -> each.isUndoneBy(valueNanos))
+        .toList();
   }
 
   /** Takes back the losses of the writes that a new leader has in its history. */
@@ -171,11 +179,19 @@ final class KeyLosses {
     return loss != null && !loss.isIn(leader);
   }
 
-  /** Notes the returned writes that only the value of a new leader shows, before it is replaced. */
+  /**
+   * Notes the returned writes that a new leader shows in its value, or has in its history. A mixed
+   * history counts unless the value is lost itself, and therefore stems from another branch.
+   */
   void confirmReturns(long valueNanos, HistoryMark leader) {
+    boolean isForeign = !undoneBy(valueNanos).isEmpty();
     returned.replaceAll(
         (write, loss) ->
-            loss.isUndoneBy(valueNanos) && !loss.isIn(leader) ? loss.alsoIn(leader) : loss);
+            loss.isUndoneBy(valueNanos)
+                    || loss.isIn(leader)
+                    || (!isForeign && loss.precedes(leader))
+                ? loss.alsoIn(leader)
+                : loss);
   }
 
   /** Forgets the returned writes that the ledger no longer retains. */

@@ -70,7 +70,7 @@ record MysqlCopies(
   @Override
   public Optional<HistoryMark> leaderHistory() {
     return Optional.ofNullable(servers.node(primary()))
-        .map(primary -> new Executed(primary.self(), primary.synced(), List.of()));
+        .map(primary -> new Executed(primary.self(), primary.synced(), allBut(primary.self())));
   }
 
   @Override
@@ -115,8 +115,11 @@ record MysqlCopies(
     }
     NodeId writer =
         node.source().filter(id -> isBehind(node, states.apply(id))).orElse(node.self());
-    List<NodeId> strangers = servers.members().stream().filter(id -> !id.equals(writer)).toList();
-    return Optional.of(new Executed(node.self(), node.executed(), strangers));
+    return Optional.of(new Executed(node.self(), node.executed(), allBut(writer)));
+  }
+
+  private List<NodeId> allBut(NodeId writer) {
+    return servers.members().stream().filter(id -> !id.equals(writer)).toList();
   }
 
   private static boolean isBehind(MysqlNode node, MysqlNode other) {
