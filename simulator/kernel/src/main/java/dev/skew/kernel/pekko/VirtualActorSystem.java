@@ -292,6 +292,10 @@ public final class VirtualActorSystem implements AutoCloseable {
                 "pekko.actor.default-dispatcher = " + dispatcher,
                 "pekko.actor.internal-dispatcher = " + dispatcher,
                 "pekko.actor.default-blocking-io-dispatcher = " + dispatcher,
+                // A journal would otherwise start a thread, and never answer in virtual time.
+                "pekko.persistence.dispatchers.default-plugin-dispatcher = " + dispatcher,
+                "pekko.persistence.dispatchers.default-replay-dispatcher = " + dispatcher,
+                "pekko.persistence.dispatchers.default-stream-dispatcher = " + dispatcher,
                 "pekko.actor.default-mailbox.mailbox-type = \""
                     + VirtualMailbox.class.getName()
                     + '"',
