@@ -57,6 +57,10 @@ class ArchitectureIT {
    */
   private static final String SQL_PROCESSES = ROOT + "\\.observe\\.sql\\.Engine(Main|Pool|Process)";
 
+  /** The packages that run the threads and futures of real code on the simulation's one thread. */
+  private static final String[] STAND_INS_FOR_THREADS =
+      packages("system.pekko.process", "system.pekko.standin", "system.pekko.rewrite");
+
   @ArchTest static final ArchTests LIBRARIES = ArchTests.in(LibraryRules.class);
 
   @ArchTest static final ArchTests FILES = ArchTests.in(FileRules.class);
@@ -74,6 +78,8 @@ class ArchitectureIT {
           "alerts.TimeBudget",
           // It reads the latest metrics of a real server, within a time limit.
           "setup.metrics.MetricsSurvey",
+          // It passes the clock of a simulated node to the JDK.
+          "system.pekko.standin.TimeCalls",
           // An attempt at a drill has the date on which a person made it.
           "training.progress.Attempt");
 
@@ -82,6 +88,11 @@ class ArchitectureIT {
       List.of(
           // It seeds the random generator that Pekko uses.
           "kernel.pekko.ThreadRandom",
+          // They replace the JDK's generators and identity hashes in simulated Pekko nodes.
+          "system.pekko.standin.HashCalls",
+          "system.pekko.standin.ProcessRandom",
+          "system.pekko.standin.ProcessSecureRandom",
+          "system.pekko.standin.RandomCalls",
           // Temporary files need unique names.
           "runs.file.OutputFile",
           // Trainees must not be able to predict the seed of an attempt.
@@ -262,6 +273,10 @@ class ArchitectureIT {
             FIDELITY + ".FidelityStudy") // runs whole simulations in parallel
         .and()
         .haveNameNotMatching(SQL_PROCESSES)
+        .and()
+        .resideOutsideOfPackages(STAND_INS_FOR_THREADS)
+        .and()
+        .resideOutsideOfPackages(LibraryRules.INSIDE_NODES)
         .should()
         .dependOnClassesThat(
             resideInAPackage("java.util.concurrent..")

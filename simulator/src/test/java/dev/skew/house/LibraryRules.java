@@ -16,6 +16,10 @@ final class LibraryRules {
   private static final String[] PEKKO_PACKAGES =
       packages("kernel.pekko", "world.node", "world.workload", "serve..");
 
+  /** The packages that only simulated Pekko nodes load, with their own copy of Pekko. */
+  static final String[] INSIDE_NODES =
+      packages("system.pekko.node", "system.pekko.adapter", "system.pekko.builtin");
+
   /** The packages that only send messages to actors, and so need only {@code ActorRef}. */
   private static final String[] ACTOR_REF_PACKAGES =
       packages("rehearse.simulation", "rehearse.run", "system.etcd.fidelity");
@@ -29,6 +33,8 @@ final class LibraryRules {
         .resideOutsideOfPackages(PEKKO_PACKAGES)
         .and()
         .resideOutsideOfPackages(ACTOR_REF_PACKAGES)
+        .and()
+        .resideOutsideOfPackages(INSIDE_NODES)
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.apache.pekko..")
@@ -47,6 +53,28 @@ final class LibraryRules {
                     describe(
                         "not typed references",
                         type -> !type.getName().equals("org.apache.pekko.actor.typed.ActorRef"))))
+        .check(classes);
+  }
+
+  @ArchTest
+  static void skewsOwnClassLoaderLoadsNothingOfANode(JavaClasses classes) {
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(INSIDE_NODES)
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(INSIDE_NODES)
+        .check(classes);
+  }
+
+  @ArchTest
+  static void onePackageRewritesClasses(JavaClasses classes) {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(ROOT + ".system.pekko.rewrite")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.objectweb.asm..")
         .check(classes);
   }
 

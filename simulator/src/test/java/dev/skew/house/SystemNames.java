@@ -36,7 +36,10 @@ final class SystemNames {
           "store",
           AS_ROLE + "|^\"store\"$|\\bstore[_-]\\w|chaos store|cassandra|nodetool|cqlsh",
           "service",
-          AS_ROLE);
+          AS_ROLE,
+          // Skew itself is built on Pekko.
+          "pekko",
+          AS_ROLE + "|chaos pekko");
 
   private static final Map<String, Pattern> SYSTEMS = systems();
 
