@@ -23,7 +23,7 @@ const SECTIONS = {
   Simulation:
     "simulation/running simulation/search simulation/scenarios simulation/remedies simulation/lost-writes simulation/lost-updates simulation/measures ../scenarios/README simulation/telemetry simulation/sql simulation/assessments",
   Systems:
-    "systems/services systems/kubernetes systems/etcd systems/postgres systems/mysql systems/store systems/hosts systems/network systems/time",
+    "systems/services systems/kubernetes systems/etcd systems/postgres systems/mysql systems/store systems/pekko systems/pekko-monitoring systems/pekko-operations systems/hosts systems/network systems/time",
   Alerts:
     "alerts/rules alerts/audit alerts/history alerts/drafts alerts/names alerts/map alerts/tuning alerts/ci checks/ verdicts/",
   Training:

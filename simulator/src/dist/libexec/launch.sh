@@ -7,6 +7,7 @@
 #   SKEW_CACHE      directory for the class data archive and the runs of tune, or "off"
 #   SKEW_CACHE_WAIT if not empty, a missing class data archive is created before the command starts
 #   SKEW_CLASSPATH  jars or directories with additional systems, separated by colons
+#   SKEW_PEKKO_CLASSPATH  the classes and libraries that simulated Pekko nodes run
 
 say() { printf 'skew: %s\n' "$*" >&2; }
 fail() { say "$@"; exit 3; }

@@ -29,6 +29,9 @@ import java.util.Set;
 /** The Pekko nodes of one run, and the database that they share. */
 public final class PekkoDeployment extends Deployment {
 
+  /** Each node has connections and buffers for every other. */
+  private static final int MAX_NODES = 25;
+
   private static final int BOOT_SAMPLES = 997;
 
   private final PekkoSettings settings;
@@ -45,10 +48,18 @@ public final class PekkoDeployment extends Deployment {
         new FinalReads(
             cluster, members(), node -> !((PekkoNode) cluster.software(node)).files().isEmpty());
     try {
+      requireFewNodes();
       requireAdapterForWorkloads();
       this.clusterChecks = new ClusterChecks(this, settings.invariants());
     } catch (NodeCodeException e) {
       throw CodeFailures.describe("the scenario", 0, e);
+    }
+  }
+
+  private void requireFewNodes() {
+    if (members().size() > MAX_NODES) {
+      throw new NodeCodeException(
+          "has " + members().size() + " Pekko nodes", "Use at most " + MAX_NODES + ".");
     }
   }
 

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.system.pekko.process.DetachedProcess;
+import dev.skew.system.pekko.process.NodeCodeException;
 import dev.skew.system.pekko.process.NodeSpec;
 import dev.skew.system.pekko.process.SettingValue;
 import java.util.LinkedHashMap;
@@ -31,6 +32,22 @@ final class NodeConfig {
   private static final Config REFERENCE = UNRESOLVED_REFERENCE.resolve(WITHOUT_ENVIRONMENT);
   private static final Config SIMULATION =
       ConfigFactory.parseString(BundledText.read(NodeSpec.class, "simulation.conf"));
+
+  private record Limit(String key, long max) {}
+
+  private static final List<Limit> ARTERY_LIMITS =
+      List.of(
+          new Limit("maximum-frame-size", 16 << 20),
+          new Limit("maximum-large-frame-size", 64 << 20),
+          new Limit("buffer-pool-size", 1_024),
+          new Limit("large-buffer-pool-size", 1_024),
+          new Limit("inbound-lanes", 32),
+          new Limit("outbound-lanes", 32),
+          new Limit("outbound-message-queue-size", 200_000),
+          new Limit("outbound-control-queue-size", 200_000),
+          new Limit("outbound-large-message-queue-size", 200_000),
+          new Limit("compression.actor-refs.max", 65_536),
+          new Limit("compression.manifests.max", 65_536));
 
   private record Inputs(Optional<String> resource, Map<String, SettingValue> settings) {}
 
@@ -95,7 +112,23 @@ final class NodeConfig {
             (path, value) ->
                 settings.put(path, value.isList() ? value.texts() : value.texts().get(0)));
     Config team = with(file, settings).withFallback(UNRESOLVED_REFERENCE);
-    return withSimulatedStores(SIMULATION.withFallback(team).resolve(WITHOUT_ENVIRONMENT));
+    Config resolved = SIMULATION.withFallback(team).resolve(WITHOUT_ENVIRONMENT);
+    checkAllocations(resolved);
+    return withSimulatedStores(resolved);
+  }
+
+  /** All nodes of all runs share one heap, which Artery could fill as soon as it starts. */
+  private static void checkAllocations(Config config) {
+    for (Limit limit : ARTERY_LIMITS) {
+      String path = "pekko.remote.artery.advanced." + limit.key();
+      if (config.hasPath(path)
+          && !config.getString(path).equals("off")
+          && config.getBytes(path) > limit.max()) {
+        throw new NodeCodeException(
+            "has a %s of more than %,d".formatted(path, limit.max()),
+            "Lower it under pekko.settings.");
+      }
+    }
   }
 
   /**

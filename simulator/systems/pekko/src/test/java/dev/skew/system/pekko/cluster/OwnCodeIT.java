@@ -75,6 +75,8 @@ class OwnCodeIT {
             + " | the invariant Broken fails | at example.nodes.Leaders$Broken.check",
         "guardian: example.nodes.Leaders, config: example/nodes/environment.conf"
             + " | cannot read its configuration | ${DATABASE_HOST}",
+        "settings: { pekko.remote.artery.advanced.maximum-frame-size: 1GiB }"
+            + " | maximum-frame-size of more than 16,777,216 | Lower it",
         "settings: { pekko.cluster.gossip-interval: often } | cannot read its configuration"
             + " | gossip-interval"
       })
@@ -95,6 +97,11 @@ class OwnCodeIT {
         """;
 
     assertThat(PekkoRun.of(1, 12, section).linesWith("now: ")).hasSize(1);
+  }
+
+  @Test
+  void tooManyNodesAreRefusedBeforeAnyStarts() {
+    assertThatThrownBy(() -> PekkoRun.of(26, 10, "")).hasMessageContaining("Use at most 25.");
   }
 
   @Test
