@@ -1,6 +1,8 @@
 package dev.skew.system.pekko.cluster;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.observe.exporter.MachineClock;
+import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.meter.HealthCheck;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
@@ -10,9 +12,12 @@ import dev.skew.rehearse.simulation.OwnCodeException;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.TimelineSink;
 import dev.skew.system.pekko.process.NodeCodeException;
+import dev.skew.system.pekko.process.RunningActor.Kind;
 import dev.skew.system.pekko.process.StoredData;
 import dev.skew.system.pekko.rewrite.NodeCode;
 import dev.skew.system.pekko.settings.PekkoSettings;
+import dev.skew.system.pekko.telemetry.KamonExporter;
+import dev.skew.system.pekko.telemetry.NodeView;
 import dev.skew.world.check.CheckKind;
 import dev.skew.world.check.CheckOptions;
 import dev.skew.world.check.CheckSuite;
@@ -137,6 +142,18 @@ public final class PekkoDeployment extends Deployment {
   @Override
   public void attach(CheckSuite suite) {
     clusterChecks.reportTo(suite);
+  }
+
+  @Override
+  public Exporter exporter(Cluster.Host host, MachineClock clock) {
+    return new KamonExporter(
+        settings.systemName(),
+        () -> running(host.id()).filter(PekkoServer::hasCluster).map(PekkoDeployment::viewOf));
+  }
+
+  private static NodeView viewOf(PekkoServer server) {
+    return new NodeView(
+        server.membership(), server.running(Kind.SHARD), server.running(Kind.ENTITY));
   }
 
   @Override
