@@ -1,11 +1,8 @@
 package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.rehearse.meter.LostUpdateMeter;
-import dev.skew.rehearse.meter.LostWriteMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.rehearse.meter.StaleReadMeter;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
 import dev.skew.rehearse.monitor.Caveat;
@@ -29,9 +26,6 @@ import java.util.function.Supplier;
 
 /** Evaluates one expectation of a scenario during a run and at its end. */
 final class ExpectationEvaluator {
-
-  private static final String WIDEN_WINDOW =
-      "move or widen the window, or add a workload that it measures";
 
   private final Expectation expectation;
   private final ExpectationSubject subject;
@@ -311,7 +305,9 @@ final class ExpectationEvaluator {
     ExpectationResult result = decide(stopped, stoppedNanos, telemetry);
     boolean lacksEvidence = needsOperations && !hadOperations && !result.undecided();
     return lacksEvidence && (result.met() || (!stopped && Double.isNaN(reportedValue())))
-        ? resultOf(CheckResult.inconclusive("no operation completed in its window", WIDEN_WINDOW))
+        ? resultOf(
+            CheckResult.inconclusive(
+                "no operation completed in its window", EmptyMeters.WIDEN_WINDOW))
         : result;
   }
 
@@ -345,11 +341,12 @@ final class ExpectationEvaluator {
     if (!undecided().isEmpty()) {
       return resultOf(uncertain(isIncomplete));
     }
-    if (isUniform && readsLedger() && (meter.isEmpty() || Double.isNaN(reportedValue()))) {
+    Optional<String> remedy = EmptyMeters.remedy(meter, reportedValue());
+    if (isUniform && remedy.isPresent()) {
       return resultOf(
           isIncomplete
               ? CheckResult.cutShort(meter.excuse())
-              : CheckResult.inconclusive(meter.excuse(), WIDEN_WINDOW));
+              : CheckResult.inconclusive(meter.excuse(), remedy.get()));
     }
     ExpectationResult measured = resultOf(compared(isIncomplete));
     ExpectationResult result =
@@ -403,7 +400,11 @@ final class ExpectationEvaluator {
     }
     return doubtOfZero
         .filter(any -> value + baselineMeter.value(endNanos) == 0)
-        .or(() -> needsOperations && !readsLedger() ? exposure.problem() : Optional.empty());
+        .or(
+            () ->
+                needsOperations && !EmptyMeters.readsLedger(meter)
+                    ? exposure.problem()
+                    : Optional.empty());
   }
 
   boolean isUpperBound() {
@@ -482,13 +483,6 @@ final class ExpectationEvaluator {
       return earlier == 0 ? (now == 0 ? 1 : Double.POSITIVE_INFINITY) : now / earlier;
     }
     return now;
-  }
-
-  private boolean readsLedger() {
-    return meter instanceof LostWriteMeter
-        || meter instanceof LostUpdateMeter
-        || meter instanceof StaleReadMeter
-        || meter instanceof LedgerLevelMeter;
   }
 
   /** Estimated heap usage of its meters. */

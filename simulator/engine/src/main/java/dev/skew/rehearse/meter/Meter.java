@@ -89,6 +89,14 @@ public interface Meter {
     return "no data";
   }
 
+  /**
+   * What to change if {@link #value} is {@code NaN}. With a remedy, an expectation on such a value
+   * is undecided; without one, it fails.
+   */
+  default Optional<String> remedyForNoValue() {
+    return Optional.empty();
+  }
+
   /** Why a value could not be computed, if that has happened. */
   default Optional<String> error() {
     return Optional.empty();
