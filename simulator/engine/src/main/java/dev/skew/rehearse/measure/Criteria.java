@@ -67,10 +67,10 @@ final class Criteria {
 
   /**
    * @param isFinal whether the run reached its end; until then, a write can still be lost
-   * @param isBeyondRetention whether dropped history may hide a loss
+   * @param lacksRecords whether dropped history or missing final values may hide a loss
    */
-  static Criterion dataLoss(DataLoss loss, boolean isFinal, boolean isBeyondRetention) {
-    CheckResult result = isFinal ? finalLoss(loss, isBeyondRetention) : lossSoFar(loss);
+  static Criterion dataLoss(DataLoss loss, boolean isFinal, boolean lacksRecords) {
+    CheckResult result = isFinal ? finalLoss(loss, lacksRecords) : lossSoFar(loss);
     return Criterion.of(DataLoss.CRITERION, "no permanent data loss", result, loss.figures());
   }
 
@@ -80,11 +80,11 @@ final class Criteria {
         : CheckResult.fails(describe(loss) + ", by the time the run was stopped");
   }
 
-  private static CheckResult finalLoss(DataLoss loss, boolean isBeyondRetention) {
+  private static CheckResult finalLoss(DataLoss loss, boolean lacksRecords) {
     if (loss.acknowledged() == 0) {
       return CheckResult.inconclusive("no acknowledged writes", "add writes to a data store");
     }
-    boolean mayHideLoss = isBeyondRetention || loss.outOfReach() > 0 || isTooMuchUnjudged(loss);
+    boolean mayHideLoss = lacksRecords || loss.outOfReach() > 0 || isTooMuchUnjudged(loss);
     if (loss.lostOrOverwritten() == 0 && loss.updates().unjudged() > 0 && !mayHideLoss) {
       return CheckResult.inconclusive(
           describe(loss), "expect the invariant no-lost-updates to learn what leaves updates open");

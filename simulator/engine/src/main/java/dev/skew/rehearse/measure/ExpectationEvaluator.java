@@ -367,12 +367,12 @@ final class ExpectationEvaluator {
   /** The result for a value whose uncertainty includes the threshold. */
   private CheckResult uncertain(boolean isIncomplete) {
     if (isIncomplete) {
-      return CheckResult.cutShort(undecided());
+      return CheckResult.cutShort(isUniform ? undecided() : Verdicts.UNDECIDED + undecided());
     }
     return isUniform && scope() == Scope.EVERY_SEED
         ? CheckResult.inconclusive(
             undecided(), "remove that uncertainty, or choose a threshold outside it")
-        : CheckResult.fails(undecided());
+        : CheckResult.fails(Verdicts.UNDECIDED + undecided());
   }
 
   private CheckResult compared(boolean isIncomplete) {
@@ -455,7 +455,7 @@ final class ExpectationEvaluator {
     boolean isUndecided =
         subject.holds(low) != subject.holds(high) || (low < threshold && threshold < high);
     return isUndecided
-        ? "undecided: between %s and %s; %s"
+        ? "between %s and %s; %s"
             .formatted(subject.format(low), subject.format(high), meter.uncertaintyReason())
         : "";
   }

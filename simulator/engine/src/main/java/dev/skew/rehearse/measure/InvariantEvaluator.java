@@ -76,7 +76,8 @@ final class InvariantEvaluator {
   private CheckResult inconclusive() {
     if (verdicts.on(invariant, target) == Verdict.UNDECIDED) {
       return CheckResult.inconclusive(
-          evidence(), "change the scenario, or leave the invariant open");
+          verdicts.whyUndecided(invariant, target),
+          "change the scenario, or leave the invariant open");
     }
     return verdicts.checked(invariant, target) == 0
         ? CheckResult.inconclusive(

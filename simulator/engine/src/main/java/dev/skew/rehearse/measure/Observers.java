@@ -3,6 +3,7 @@ package dev.skew.rehearse.measure;
 import dev.skew.kernel.Trace;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.rehearse.meter.FaultStarts;
+import dev.skew.rehearse.meter.LostWriteMeter;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Verdicts;
 import dev.skew.rehearse.meter.WorkloadScope;
@@ -317,11 +318,20 @@ public final class Observers implements StepObserver, HistoryObserver {
           double value = meter.value(atNanos);
           boolean isGapOfNoWrites =
               isUniform && measure == Measure.LONGEST_WRITE_GAP && meter.isEmpty();
-          if (Double.isFinite(value) && !isGapOfNoWrites) {
+          boolean isUnknownLoss =
+              meter instanceof LostWriteMeter && value == 0 && lacksFinalValues();
+          if (Double.isFinite(value) && !isGapOfNoWrites && !isUnknownLoss) {
             values.put(measure.label(), value);
           }
         });
     return values;
+  }
+
+  /** Whether a store has no ledger, and writes remain of which the outcome is not known. */
+  private boolean lacksFinalValues() {
+    return ModelFeature.UNKNOWN_LOSS_UNREPORTED.isIn(cluster.scenario().model())
+        && verdicts.acknowledgedWithoutLedger() > 0
+        && verdicts.unjudgedWrites(WorkloadScope.ALL) > 0;
   }
 
   /**
@@ -336,7 +346,8 @@ public final class Observers implements StepObserver, HistoryObserver {
     }
     DataLoss loss = Criteria.lossIn(verdicts);
     return List.of(
-        Criteria.dataLoss(loss, isFinal, verdicts.dataLossBeyondRetention() > 0),
+        Criteria.dataLoss(
+            loss, isFinal, verdicts.dataLossBeyondRetention() > 0 || lacksFinalValues()),
         Criteria.conflicts(
             (long) value(Measure.CONFLICTS, atNanos),
             value(Measure.CONFLICTS_RESOLVED, atNanos),

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** The results of a run's checkers, by the names that scenarios use. */
 public final class Verdicts {
 
+  /** Starts the detail of a result that does not itself say that it is undecided. */
+  public static final String UNDECIDED = "undecided: ";
+
   private static final String ACKNOWLEDGED_WRITES = Invariant.ACKNOWLEDGED_WRITES.label();
 
   private final Map<String, CheckSuite> suites;
@@ -184,11 +187,20 @@ public final class Verdicts {
             + first.detail();
       }
       if (report.verdict() == Verdict.UNDECIDED && worst == Verdict.UNDECIDED) {
-        return "undecided: " + report.note();
+        return UNDECIDED + report.note();
       }
     }
     long checked = checked(invariant, target);
     return checked == 0 ? "nothing to check" : "holds (" + checked + " checked)";
+  }
+
+  /** Why the checkers have left an invariant undecided; empty if they have not. */
+  public String whyUndecided(Invariant invariant, @Nullable String target) {
+    return reports(invariant.label(), target).stream()
+        .filter(report -> report.verdict() == Verdict.UNDECIDED)
+        .map(CheckReport::note)
+        .findFirst()
+        .orElse("");
   }
 
   /**

@@ -226,6 +226,11 @@ public enum ModelFeature {
    * window and workload, or else its expectation is undecided.
    */
   UNIFORM_MEASURES(Model.V7),
+  /**
+   * If the final values of a store show no loss but leave writes unjudged, a report gives no count
+   * of lost writes, and does not call the criterion met.
+   */
+  UNKNOWN_LOSS_UNREPORTED(Model.V7),
 
   /** An expectation of linearizability applies to every store, and is undecided without reads. */
   LINEARIZABILITY_ON_REQUEST(Model.V7),

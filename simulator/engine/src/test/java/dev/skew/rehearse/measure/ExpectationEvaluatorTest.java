@@ -85,10 +85,10 @@ class ExpectationEvaluatorTest {
   @ParameterizedTest
   @CsvSource({
     "edge: end, 4 4 3, true, was 3",
-    "edge: end, 1 1 4, false, undecided: between 4 and 6",
-    "edge: any, 4 9 9, false, undecided",
+    "edge: end, 1 1 4, false, between 4 and 6",
+    "edge: any, 4 9 9, false, between",
     "edge: any, 4 1 9, true, was 1",
-    "continuous: true, 4 1 1, false, undecided",
+    "continuous: true, 4 1 1, false, between",
     "continuous: true, 4 9 1, false, was 9"
   })
   void droppedHistoryMattersOnlyIfItCouldChangeTheResult(
@@ -214,7 +214,7 @@ class ExpectationEvaluatorTest {
           2 | 12 | 0 | false | was 6
           0 | 0  | 0 | true  | was 1
           0 | 1  | 0 | false | was .*
-          2 | 12 | 2 | false | undecided: between 3.* and 7
+          2 | 12 | 2 | false | between 3.* and 7
           """)
   void growthIsTheRatioToTheTimeBeforeTheWindow(
       String before, String during, double uncertainty, boolean met, String detail) {

@@ -77,7 +77,7 @@ class RetentionIT {
     assertThat(whole.measures().get("acknowledged-writes-lost"))
         .matches(lost -> lost.longValue() > 5_000);
     assertThat(limited.expectations().get(0).met()).isFalse();
-    assertThat(limited.expectations().get(0).detail()).startsWith("undecided: between");
+    assertThat(limited.expectations().get(0).detail()).startsWith("between");
     assertThat(limited.measures()).containsKey("acknowledged-writes-beyond-retention");
     assertThat(limited.criteria().get(0).judgement()).isNotEqualTo(Criterion.Judgement.MET);
   }
@@ -95,7 +95,7 @@ class RetentionIT {
     assertThat(report.measures())
         .containsEntry("phantom-writes-violations", 0L)
         .containsKeys("phantom-writes-beyond-retention", "read-your-writes-beyond-retention");
-    assertThat(report.expectations().get(0).detail()).startsWith("undecided");
+    assertThat(report.expectations().get(0).undecided()).isTrue();
   }
 
   @Test
