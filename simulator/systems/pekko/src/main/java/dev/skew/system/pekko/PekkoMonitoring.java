@@ -5,16 +5,18 @@ import dev.skew.kernel.text.BundledText;
 import dev.skew.observe.dashboard.Unit;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scene.KeyChart;
 import dev.skew.rehearse.system.SimulatedSystem;
 import dev.skew.system.pekko.cluster.PekkoEvent;
+import dev.skew.system.pekko.cluster.PekkoMeasure;
 import dev.skew.system.pekko.settings.PekkoSettings;
 import dev.skew.system.pekko.telemetry.KamonExporter;
 import java.util.List;
 import java.util.Optional;
 
 /** What the Pekko nodes offer to monitoring. */
-interface PekkoMonitoring extends SimulatedSystem {
+interface PekkoMonitoring extends SimulatedSystem, PekkoTuning {
 
   /** The port of Kamon's Prometheus reporter. */
   @Override
@@ -30,6 +32,11 @@ interface PekkoMonitoring extends SimulatedSystem {
   @Override
   default String knownMetrics() {
     return BundledText.read(PekkoMonitoring.class, "known-metrics.txt");
+  }
+
+  @Override
+  default List<MeasureType> measures() {
+    return List.of(PekkoMeasure.values());
   }
 
   @Override

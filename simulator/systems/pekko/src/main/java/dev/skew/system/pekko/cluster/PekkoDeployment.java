@@ -4,6 +4,9 @@ import dev.skew.kernel.SimTime;
 import dev.skew.observe.exporter.MachineClock;
 import dev.skew.observe.telemetry.Exporter;
 import dev.skew.rehearse.meter.HealthCheck;
+import dev.skew.rehearse.meter.Meter;
+import dev.skew.rehearse.meter.MeterContext;
+import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.rehearse.simulation.Cluster;
@@ -30,6 +33,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The Pekko nodes of one run, and the database that they share. */
 public final class PekkoDeployment extends Deployment {
@@ -44,6 +48,7 @@ public final class PekkoDeployment extends Deployment {
   private final StoredData database = new StoredData();
   private final ClusterChecks clusterChecks;
   private final FinalReads finalReads;
+  private final ClusterMeters meters = new ClusterMeters(this);
 
   public PekkoDeployment(SystemSchema system, Cluster cluster) {
     super(system, cluster);
@@ -114,6 +119,7 @@ public final class PekkoDeployment extends Deployment {
                 clusterChecks.onMachineChanged(changed.node());
               }
             });
+    meters.listenTo(cluster.trace());
     if (hasWorkloads()) {
       cluster.history(PekkoSettings.ROLE).observe(finalReads);
       finalReads.schedule();
@@ -164,6 +170,16 @@ public final class PekkoDeployment extends Deployment {
   @Override
   public RecoveryCheck recoveryCheck() {
     return new ClusterHealth(this);
+  }
+
+  @Override
+  public @Nullable Meter meter(MeasureType type, MeterContext context) {
+    return type instanceof PekkoMeasure measure ? meters.of(measure) : null;
+  }
+
+  @Override
+  public List<MeasureType> reportedMeasures() {
+    return system().measures();
   }
 
   @Override

@@ -1,0 +1,24 @@
+# The faults of a Pekko cluster; `at` refers to plan.yaml. FaultCatalog describes the format.
+- name: pekko-oldest-down
+  on: pekko
+  at: pekko
+  mapped: true
+  description: the first Pekko node, which starts with the singletons, is down
+  command: chaos node crash --kind kill --nodes ${first}
+  settles: true
+- name: pekko-majority-down
+  on: pekko-majority
+  at: pekko
+  mapped: true
+  description: most Pekko nodes are down at once
+  command: chaos node crash --kind kill --nodes ${nodes}
+  settles: true
+  hurtsUsers: true
+- name: pekko-oldest-cut-off
+  on: pekko
+  at: pekko
+  needs: second
+  mapped: true
+  description: the first Pekko node cannot reach the others
+  command: chaos network partition --nodes ${first}
+  settles: true
