@@ -27,6 +27,7 @@ import dev.skew.world.check.CheckSuite;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.network.Latency;
 import dev.skew.world.node.MachineChanged;
+import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.topology.NodeId;
 import java.util.EnumSet;
@@ -189,7 +190,9 @@ public final class PekkoDeployment extends Deployment {
 
   /** The process of a node, unless it is down or paused. */
   public Optional<PekkoServer> running(NodeId node) {
-    return cluster.isUp(node) && cluster.process(node) instanceof PekkoServer server
+    NodeHandle handle = cluster.handle(node);
+    boolean isRunning = handle != null && handle.isUp() && !handle.isPaused();
+    return isRunning && cluster.process(node) instanceof PekkoServer server
         ? Optional.of(server)
         : Optional.empty();
   }
