@@ -29,6 +29,11 @@ steps:
   run: promql 'pekko_cluster_members_reachability == 1'
   done: { typed: reachability }
   choose: [cut off, connected]
+- do: If the smaller side stays unreachable, stop its nodes and then down them
+  if: cut off
+  why: Without a split brain resolver, their shards and singletons move only then. A member that is downed while it runs keeps its singletons.
+  run: for n in $MINORITY; do ssh $n sudo systemctl stop pekko && curl -s -X PUT -d operation=Down $HEALTHY:7626/cluster/members/app@$n:17355; done
+  done: { typed: operation=Down }
 - do: Repair the network
   if: cut off
   run: runbook network-path
