@@ -32,6 +32,7 @@ class MeterFactoryIT {
           - { role: mysql, count: 2 }
           - { role: postgres, count: 2 }
           - { role: kubernetes }
+          - { role: pekko }
           - { role: service, service: web }
       services:
         graph:
