@@ -1,7 +1,7 @@
 name: long-pause
 teaches: a resolver cannot stop a frozen node, which resumes with singletons that have moved
 description: >
-  The oldest Pekko node freezes for a minute, and wakes up as a second singleton. The others have
+  The oldest Pekko node freezes for a minute, and its singletons run twice. The others have
   downed it and taken over. It runs its singletons and entities until it learns that, and then exits.
   Only a check at the resource, such as the journal's sequence numbers, keeps its writes out.
 duration: 140s

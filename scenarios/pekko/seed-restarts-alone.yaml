@@ -1,8 +1,8 @@
 name: seed-restarts-alone
 teaches: a first seed node that restarts in a partition forms a second cluster, which outlasts the partition
 description: >
-  A downed first seed node restarts behind a partition and forms a second cluster. The resolver
-  works as it should, and the node exits. systemd starts it again, no other seed answers, and it
+  The first seed node restarts behind a partition and forms a second cluster. The resolver
+  has downed it, as it should, and it exits. systemd starts it again, no other seed answers, and it
   joins itself. Both clusters now run the singletons, and they do not merge when the network is
   repaired. A second restart makes the node join the others.
 duration: 190s
