@@ -4,7 +4,7 @@ description: >
   A partition cuts off two of five Pekko nodes, and the resolver downs them. One of the two is the
   oldest node, which runs the singletons. The majority starts them again only after the minority
   has had time to stop. The two nodes restart, and join once the network is repaired.
-duration: 2m
+duration: 140s
 
 topology:
   nodes:
@@ -18,7 +18,7 @@ workloads:
     keys: { count: 20 }
     mix: { write: 1, linearizable: 1 }
     start: 15s
-    stop: 110s
+    stop: 130s
 
 timeline:
   - { id: partition, at: 25s, for: 60s, fault: "chaos network partition --nodes pekko-0,pekko-1" }

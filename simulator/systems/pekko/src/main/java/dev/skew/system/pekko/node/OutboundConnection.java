@@ -87,7 +87,7 @@ final class OutboundConnection extends GraphStageLogic {
     Opened connection = opened;
     if (connection == null) {
       Route route = new Route(remote.getHostString(), Frame.isControl(bytes));
-      opened = new Opened(route, sockets.open(this, route), bytes);
+      opened = new Opened(route, sockets.open(this), bytes);
     } else {
       sockets.send(
           connection.route().peer(), new Frame(connection.number(), connection.header(), bytes));

@@ -7,10 +7,8 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -43,7 +41,6 @@ public final class SimulatedTcp {
   private final Feed<Tcp.IncomingConnection> accepted = new Feed<>();
   private final Map<Origin, Inbound> inbound = new HashMap<>(); // never iterated
   private final List<OutboundConnection> outbound = new ArrayList<>();
-  private final Set<Route> aborted = new HashSet<>(); // never iterated
 
   SimulatedTcp(NodeHost host) {
     this.host = host;
@@ -124,10 +121,7 @@ public final class SimulatedTcp {
   }
 
   /** Returns a number for a new connection, which no earlier process of the machine has used. */
-  long open(OutboundConnection connection, Route route) {
-    if (aborted.remove(route)) {
-      host.resetConnection(route.peer(), route.isControl());
-    }
+  long open(OutboundConnection connection) {
     outbound.add(connection);
     return SimulatedProcess.current().random().nextLong();
   }
@@ -136,13 +130,10 @@ public final class SimulatedTcp {
     host.send(peer, frame);
   }
 
-  /**
-   * An aborted connection is reset only when the next one opens, since a reset would also drop the
-   * frames that were written at this very moment.
-   */
+  /** Pekko resets a connection whose stream has failed, so its kernel retransmits nothing more. */
   void close(OutboundConnection connection, Route route, boolean isAborted) {
     if (outbound.remove(connection) && isAborted) {
-      aborted.add(route);
+      host.resetConnection(route.peer(), route.isControl());
     }
   }
 

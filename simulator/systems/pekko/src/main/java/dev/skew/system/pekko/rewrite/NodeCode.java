@@ -79,6 +79,8 @@ public final class NodeCode {
   }
 
   /**
+   * The version of Pekko on the class path.
+   *
    * @throws NodeCodeException if Skew was not tested with this version
    */
   public String pekkoVersion() {

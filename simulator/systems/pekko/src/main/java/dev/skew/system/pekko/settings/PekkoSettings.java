@@ -62,6 +62,8 @@ public record PekkoSettings(
   }
 
   /**
+   * What one node runs.
+   *
    * @param allNodes the names of all Pekko nodes
    */
   public NodeSpec specOf(String node, List<String> allNodes) {

@@ -3,6 +3,7 @@ package dev.skew.system.pekko.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.skew.kernel.SimTime;
 import dev.skew.system.pekko.cluster.PekkoRun.Line;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,7 @@ class RemotingIT {
 
     assertThat(run.report().expectations()).allMatch(each -> !each.failsTheRun());
     assertThat(run.violations()).anyMatch(text -> text.contains("singleton invoicer runs on"));
+    assertThat(run.report().violations()).allMatch(each -> each.atNanos() == 35 * SimTime.SECOND);
     assertThat(run.linesWith("UID is now quarantined")).isNotEmpty();
     assertThat(run.linesWith("quarantined this node"))
         .isNotEmpty()
