@@ -76,14 +76,16 @@ final class ClusterChecks {
   }
 
   private void checkIsAlone(NodeId node, RunningActor actor, CheckKind check, String noun) {
-    Optional<String> violation =
+    Optional<NodeId> rival =
         deployment.members().stream()
             .filter(other -> !other.equals(node))
             .filter(other -> deployment.running(other).filter(own -> own.runs(actor)).isPresent())
-            .findFirst()
-            .map(
-                other ->
-                    "the %s %s runs on %s and on %s".formatted(noun, actor.name(), other, node));
+            .findFirst();
+    Optional<String> violation =
+        rival.map(
+            other -> "the %s %s runs on %s and on %s".formatted(noun, actor.name(), other, node));
+    violation.ifPresent(
+        text -> deployment.downings().onSplitBrain(List.of(rival.orElseThrow(), node), text));
     report(check, violation);
   }
 

@@ -5,6 +5,7 @@ import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.system.pekko.api.Member;
 import dev.skew.system.pekko.api.Membership;
+import dev.skew.world.host.DamageEvent;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -32,11 +33,25 @@ final class ClusterHealth implements HealthCheck, RecoveryCheck {
     List<Long> uids = nodes.stream().map(node -> viewOf(node).selfUid()).toList();
     return nodes.stream()
         .flatMap(
-            node ->
-                problemOf(viewOf(node), uids)
-                    .map(text -> RecoveryProblem.server(node, text))
-                    .stream())
+            node -> problemOf(viewOf(node), uids).map(text -> blame(node, text, uids)).stream())
         .toList();
+  }
+
+  @Override
+  public List<DamageEvent> damage() {
+    return deployment.downings().damage();
+  }
+
+  /** A node that works with most others is healthy itself, so it needs no restart. */
+  private RecoveryProblem blame(NodeId node, String text, List<Long> runningUids) {
+    Membership view = viewOf(node);
+    long reached =
+        view.members().stream()
+            .filter(member -> member.isReachable() && runningUids.contains(member.uid()))
+            .count();
+    return view.isUp() && 2 * reached > runningUids.size()
+        ? RecoveryProblem.state(node + " " + text)
+        : RecoveryProblem.server(node, text);
   }
 
   private static Optional<String> problemOf(Membership view, List<Long> runningUids) {

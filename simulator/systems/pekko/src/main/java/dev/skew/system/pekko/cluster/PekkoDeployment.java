@@ -47,6 +47,7 @@ public final class PekkoDeployment extends Deployment {
   private final PekkoSettings settings;
   private final NodeCode code;
   private final StoredData database = new StoredData();
+  private final Downings downings = new Downings(this);
   private final ClusterChecks clusterChecks;
   private final FinalReads finalReads;
   private final ClusterMeters meters = new ClusterMeters(this);
@@ -186,6 +187,15 @@ public final class PekkoDeployment extends Deployment {
   @Override
   public void narrate(TimelineSink timeline) {
     ClusterTimeline.narrate(cluster.trace(), timeline);
+  }
+
+  @Override
+  public Optional<NodeId> leader() {
+    return ClusterLeader.of(this);
+  }
+
+  public Downings downings() {
+    return downings;
   }
 
   /** The process of a node, unless it is down or paused. */

@@ -16,6 +16,7 @@ import dev.skew.world.network.Channel;
 import dev.skew.world.network.WireMessage;
 import dev.skew.world.node.NodeContext;
 import dev.skew.world.node.NodeProcess;
+import dev.skew.world.node.PeerStatus;
 import dev.skew.world.node.ServiceUnit;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
@@ -169,6 +170,13 @@ public final class PekkoServer implements NodeProcess {
   /** The node's own view of its cluster. */
   public Membership membership() {
     return observed.membership();
+  }
+
+  @Override
+  public PeerStatus peerStatus() {
+    List<NodeId> missing =
+        MissingPeers.of(context.self().name(), membership()).stream().map(node::peer).toList();
+    return new PeerStatus(null, missing, List.of());
   }
 
   /** Whether its actor system has Pekko Cluster. */
