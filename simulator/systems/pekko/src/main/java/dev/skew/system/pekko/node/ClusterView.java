@@ -6,7 +6,9 @@ import dev.skew.system.pekko.process.NodeSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.cluster.Cluster;
@@ -60,16 +62,28 @@ final class ClusterView {
   private Membership describe(CurrentClusterState state, Reachability reachability) {
     List<org.apache.pekko.cluster.Member> all = new ArrayList<>();
     state.getMembers().forEach(all::add);
+    List<org.apache.pekko.cluster.Member> byAge =
+        all.stream()
+            .filter(member -> member.status().equals(MemberStatus.up()))
+            .filter(member -> member.dataCenter().equals(cluster.selfDataCenter()))
+            .sorted(org.apache.pekko.cluster.Member.ageOrdering())
+            .toList();
     return new Membership(
         cluster.selfUniqueAddress().longUid(),
         all.stream().map(member -> describe(member, state)).toList(),
         all.stream().flatMap(member -> suspicionOf(member, reachability).stream()).toList(),
         Optional.ofNullable(state.getLeader()).map(ClusterView::nodeOf),
-        all.stream()
-            .filter(member -> member.status().equals(MemberStatus.up()))
-            .filter(member -> member.dataCenter().equals(cluster.selfDataCenter()))
-            .min(org.apache.pekko.cluster.Member.ageOrdering())
-            .map(member -> nodeOf(member.address())));
+        byAge.stream().findFirst().map(member -> nodeOf(member.address())),
+        firstOfEachRole(byAge));
+  }
+
+  private static Map<String, String> firstOfEachRole(
+      List<org.apache.pekko.cluster.Member> members) {
+    Map<String, String> first = new TreeMap<>();
+    for (org.apache.pekko.cluster.Member member : members) {
+      member.getRoles().forEach(role -> first.putIfAbsent(role, nodeOf(member.address())));
+    }
+    return first;
   }
 
   private static Member describe(
