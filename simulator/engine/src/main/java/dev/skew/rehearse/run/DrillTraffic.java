@@ -8,6 +8,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioCopy;
 import dev.skew.rehearse.scenario.StoreSettings;
 import dev.skew.rehearse.scenario.Story;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public final class DrillTraffic {
             .toList());
   }
 
-  /** Adds what keeps a run going after it has lost writes. */
+  /** Adds what keeps a run going after it has lost writes, or has had two writers for some data. */
   public static List<Expectation> toleratingDataLoss(Scenario scenario) {
     List<Expectation> expected = scenario.expect();
     List<Invariant> ofData =
@@ -85,6 +86,9 @@ public final class DrillTraffic {
     if (scenario.workloads().stream().anyMatch(each -> each.update().isPresent())) {
       ofData.add(Invariant.NO_LOST_UPDATES);
     }
+    SystemSchema.all().stream()
+        .filter(system -> !scenario.topology().withRole(system.name()).isEmpty())
+        .forEach(system -> ofData.addAll(system.splitBrainInvariants()));
     List<Expectation> all = new ArrayList<>(expected);
     for (Invariant invariant : ofData) {
       boolean isTolerated =

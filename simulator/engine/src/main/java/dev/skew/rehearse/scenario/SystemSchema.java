@@ -59,6 +59,14 @@ public interface SystemSchema extends UnitNamed {
     return electsLeader();
   }
 
+  /**
+   * The invariants that an operator can break by dividing its cluster. A drill goes on after their
+   * violation. This method is not part of the stable API.
+   */
+  default List<Invariant> splitBrainInvariants() {
+    return List.of();
+  }
+
   /** Whether its deployment is a store in which other systems can keep keys and leases. */
   default boolean isCoordinationStore() {
     return false;

@@ -1,6 +1,7 @@
 package dev.skew.rehearse.simulation;
 
 import dev.skew.world.fault.Fault;
+import dev.skew.world.host.DamageEvent;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 
@@ -21,6 +22,15 @@ public interface RecoveryCheck {
   /** Whether {@link #problems} shows all effects of a fault, so that it may stay active. */
   default boolean covers(Fault fault) {
     return false;
+  }
+
+  /**
+   * Damage that has followed from an operator's action on a server, and that only a checker can
+   * see. A drill charges it if its responders have acted on that server. This method is not part of
+   * the stable API.
+   */
+  default List<DamageEvent> damage() {
+    return List.of();
   }
 
   /** Whether a server must restart to forget the timestamps that it took from a wrong clock. */

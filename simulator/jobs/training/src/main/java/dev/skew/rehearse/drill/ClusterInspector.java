@@ -18,6 +18,7 @@ import dev.skew.world.fault.nemesis.Injection;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import dev.skew.world.fault.spi.Verb;
+import dev.skew.world.host.DamageEvent;
 import dev.skew.world.host.Firewall;
 import dev.skew.world.host.HostFault;
 import dev.skew.world.node.NodeHandle;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,14 @@ final class ClusterInspector {
       }
     }
     return problems;
+  }
+
+  /** What the actions on some servers have led to so far. */
+  List<DamageEvent> damageOf(Set<NodeId> servers) {
+    return checksByRole.values().stream()
+        .flatMap(check -> check.damage().stream())
+        .filter(each -> servers.stream().anyMatch(server -> server.name().equals(each.node())))
+        .toList();
   }
 
   RecoveryCheck checkOf(Deployment system) {

@@ -18,13 +18,14 @@ import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,7 @@ final class HarmTracker {
   private final boolean chargesRestartOnce;
   private final Function<FaultEvent, String> wording;
   private final Map<NodeId, Exposure> exposed = new TreeMap<>();
-  private final Set<NodeId> changed = new HashSet<>(); // never iterated
+  private final Set<NodeId> changed = new TreeSet<>();
   private final BitSet disrupted = new BitSet(); // by second
   private final List<String> restarts = new ArrayList<>();
   private final List<String> wrongEscalations = new ArrayList<>();
@@ -113,6 +114,16 @@ final class HarmTracker {
     if (isLastCommandByResponder) {
       damage.add(event);
     }
+  }
+
+  /** Takes all damage that the actions have led to so far, of which it may know some. */
+  void onAftereffects(List<DamageEvent> events) {
+    events.stream().filter(each -> !damage.contains(each)).forEachOrdered(damage::add);
+  }
+
+  /** The servers on which the responders have acted. */
+  Set<NodeId> changedServers() {
+    return Collections.unmodifiableSet(changed);
   }
 
   private void onTicket(TicketEvent event) {

@@ -105,6 +105,7 @@ final class RecoveryTracker implements Onlooker {
       problems = inspector.problems(atNanos);
       impaired.set(nowSecond, !problems.isEmpty());
       harm.onSecond(nowSecond, problems);
+      harm.onAftereffects(inspector.damageOf(harm.changedServers()));
       losses.onSecond(atNanos, problems);
       afterSample.run();
     }
