@@ -8482,6 +8482,15 @@ components:
         cordoned: { type: boolean, description: Whether the node is excluded from load balancing. }
         quarantined: { type: boolean, description: Whether the node's peers have quarantined it. }
         misses: { type: array, items: { type: string }, description: Peers that this node considers down. }
+        member:
+          type: object
+          description: What a node of a Pekko cluster reports about its membership; absent while it has no process.
+          required: [status, leader, members, singletons]
+          properties:
+            status: { type: string, examples: [not joined, joining, up, leaving] }
+            leader: { type: boolean, description: Whether it considers itself the leader. }
+            members: { type: array, items: { type: string }, description: "The members that it knows, including itself and unreachable ones." }
+            singletons: { type: array, items: { type: string }, description: The cluster singletons that run on it. }
         consensus:
           type: object
           description: Raft state; present for running Raft members.

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  *     database is running
  * @param missingPeers peers that it considers down
  * @param quarantined peers that it knows to be quarantined
+ * @param member null unless a server of a cluster with changing members has a process
  */
 public record SceneNode(
     NodeId id,
@@ -42,7 +43,8 @@ public record SceneNode(
     boolean isSpare,
     boolean isExternal,
     List<NodeId> missingPeers,
-    List<NodeId> quarantined) {
+    List<NodeId> quarantined,
+    @Nullable MemberView member) {
 
   /** The status of a server that does not answer, as far as monitoring can tell. */
   static final String UNREACHABLE = "unreachable";
@@ -50,6 +52,40 @@ public record SceneNode(
   public SceneNode {
     missingPeers = List.copyOf(missingPeers);
     quarantined = List.copyOf(quarantined);
+  }
+
+  /** A node without a {@link #member} view. */
+  public SceneNode(
+      NodeId id,
+      String role,
+      String region,
+      String status,
+      String version,
+      long clockOffsetNanos,
+      long queueNanos,
+      boolean isCordoned,
+      @Nullable Consensus consensus,
+      String replicationRole,
+      boolean isSpare,
+      boolean isExternal,
+      List<NodeId> missingPeers,
+      List<NodeId> quarantined) {
+    this(
+        id,
+        role,
+        region,
+        status,
+        version,
+        clockOffsetNanos,
+        queueNanos,
+        isCordoned,
+        consensus,
+        replicationRole,
+        isSpare,
+        isExternal,
+        missingPeers,
+        quarantined,
+        null);
   }
 
   /** The system that decides how the node is drawn. */
@@ -117,7 +153,8 @@ public record SceneNode(
         premises.isSpare(id),
         premises.isExternal(id),
         peers.missing(),
-        peers.quarantined());
+        peers.quarantined(),
+        Optional.ofNullable(process).flatMap(sourceOf(machine.role())::memberView).orElse(null));
   }
 
   /** A new sandbox is paused before its first event, which starts the servers. */

@@ -33,6 +33,14 @@ public interface SceneSource extends Plugin {
     return Optional.empty();
   }
 
+  /**
+   * What a server reports about its membership, if members join and leave. This method is not part
+   * of the stable API.
+   */
+  default Optional<MemberView> memberView(NodeProcess process) {
+    return Optional.empty();
+  }
+
   /** How its servers replicate, if the view can explain that. */
   default Optional<Mechanism> mechanism() {
     return Optional.empty();

@@ -2,6 +2,7 @@ package dev.skew.serve.http.telemetry;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.scene.Internals;
+import dev.skew.rehearse.scene.MemberView;
 import dev.skew.rehearse.scene.Scene;
 import dev.skew.rehearse.scene.SceneNode;
 import dev.skew.rehearse.scene.SceneStep;
@@ -82,6 +83,14 @@ final class SceneJson {
         .put("cordoned", node.isCordoned())
         .put("quarantined", quarantined.contains(node.id()))
         .put("misses", node.missingPeers().stream().map(NodeId::name).toList());
+    MemberView member = node.member();
+    if (member != null) {
+      json.putObject("member")
+          .put("status", member.status())
+          .put("leader", member.isLeader())
+          .put("members", member.members())
+          .put("singletons", member.singletons());
+    }
     Consensus consensus = node.consensus();
     if (consensus != null) {
       NodeId leader = consensus.leader();
