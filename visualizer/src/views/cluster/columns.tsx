@@ -50,7 +50,13 @@ function stateColumns(members: readonly Machine[]): Column[] {
     { name: "Known leader", cell: (node) => node.consensus && (node.consensus.leader ?? "none") },
     { name: "Commit index", cell: (node) => node.consensus?.commitIndex.toLocaleString("en") },
   ];
+  const membership: Column[] = [
+    { name: "Known members", cell: (node) => node.member?.members.length },
+    { name: "Unreachable", cell: (node) => node.member && (node.misses.join(", ") || "none") },
+    { name: "Singletons", cell: (node) => node.member?.singletons.join(", ") },
+  ];
   return [
+    ...(members.some((node) => node.member) ? membership : []),
     ...(members.some((node) => node.consensus) ? consensus : []),
     { name: "Queue delay", cell: (node) => hasProcess(node) && duration(node.queueSeconds) },
   ];

@@ -58,7 +58,7 @@ function NodeFacts(props: { node: Machine }) {
 /** The facts that the server itself reports, which are unknown while it is unreachable. */
 function ReportedFacts(props: { node: Machine }) {
   const { node } = props;
-  const { consensus } = node;
+  const { consensus, member } = node;
   return (
     <>
       <Fact name="Version">{node.version}</Fact>
@@ -69,6 +69,12 @@ function ReportedFacts(props: { node: Machine }) {
           </Fact>
           <Fact name="Known leader">{consensus.leader ?? "none"}</Fact>
           <Fact name="Commit index">{consensus.commitIndex.toLocaleString("en")}</Fact>
+        </>
+      )}
+      {member && (
+        <>
+          <Fact name="Known members">{member.members.join(", ") || "none"}</Fact>
+          <Fact name="Singletons">{member.singletons.join(", ") || "none"}</Fact>
         </>
       )}
       {node.clockOffsetSeconds !== null && (

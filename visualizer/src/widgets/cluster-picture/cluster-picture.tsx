@@ -9,6 +9,7 @@ import styles from "./cluster-picture.module.css";
 import { FigureCard, WireLabel } from "./controls";
 import { hasFaultyLinks, reachesBothSides, sideCaptions, userCopyOf } from "./figures";
 import { GAP_WIDTH, type Layout, layOut, styleOf } from "./layout";
+import { type MemberNote, memberNotes } from "./membership";
 import { MessageLayer } from "./message-layer";
 import { hasWrongClock } from "./node-text";
 import { routesOf } from "./routes";
@@ -84,12 +85,13 @@ function Legend({ scene, canAct }: { scene: Scene; canAct: boolean }) {
 }
 
 /** Every card is as high as the fullest one. */
-function cardHeightOf(scene: Scene): number {
+function cardHeightOf(scene: Scene, notes: ReadonlyMap<string, MemberNote[]>): number {
   const { nodes, picture } = scene;
   const hasWarning =
     nodes.some(hasWrongClock) || (picture?.silentLeaders.length ?? 0) > 0 || hasFaultyLinks(scene);
   const hasValue = nodes.some((node) => userCopyOf(scene, node));
-  return 10 + LINE_HEIGHT * (2 + Number(hasWarning) + Number(hasValue));
+  const noteLines = Math.max(0, ...[...notes.values()].map((each) => each.length));
+  return 10 + LINE_HEIGHT * (2 + noteLines + Number(hasWarning) + Number(hasValue));
 }
 
 const Drawing = memo(function Drawing(
@@ -104,8 +106,9 @@ const Drawing = memo(function Drawing(
   const { scene, width, height, run } = props;
   // The ID of the figure or wire whose menu is open.
   const [open, setOpen] = useState<string>();
+  const notes = useMemo(() => memberNotes(scene.nodes), [scene]);
   const { layout, routes, troubled } = useMemo(() => {
-    const laidOut = layOut(scene, { width, height }, cardHeightOf(scene));
+    const laidOut = layOut(scene, { width, height }, cardHeightOf(scene, notes));
     const figures = laidOut.cards.map(({ figure }) => figure);
     const wires = wiresOf(scene, figures);
     return {
@@ -113,7 +116,7 @@ const Drawing = memo(function Drawing(
       routes: routesOf(wires, laidOut),
       troubled: new Set([...troubledWithin(scene, figures), hubOf(wires)]),
     };
-  }, [scene, width, height]);
+  }, [scene, notes, width, height]);
   const menus = run && { open, setOpen, run };
   return (
     <div className={styles.drawing} style={{ width: layout.width, height: layout.height }}>
@@ -126,6 +129,7 @@ const Drawing = memo(function Drawing(
           {...props}
           {...{ card, routes, menus }}
           isTroubled={troubled.has(card.figure)}
+          notes={notes.get(card.figure.id) ?? []}
         />
       ))}
       {routes.map((route) => (

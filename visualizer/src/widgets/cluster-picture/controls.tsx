@@ -6,6 +6,7 @@ import styles from "./cluster-picture.module.css";
 import { FigureText } from "./figure-text";
 import { type Figure, formerRoleOf, userCopyOf } from "./figures";
 import { type Card, styleOf } from "./layout";
+import type { MemberNote } from "./membership";
 import { hasWrongClock, isHealthy, isLeading } from "./node-text";
 import { pointAt, type Route } from "./routes";
 import type { Scene, Step } from "./scene";
@@ -45,6 +46,7 @@ export function FigureCard(props: {
   routes: readonly Route[];
   menus: Menus | undefined;
   isTroubled: boolean;
+  notes: readonly MemberNote[];
 }) {
   const { card, scene, menus, select } = props;
   const { figure } = card;
@@ -62,6 +64,7 @@ export function FigureCard(props: {
         figure={figure}
         formerRole={formerRoleOf(scene, figure.id)}
         isTroubled={props.isTroubled}
+        notes={props.notes}
         copy={node && userCopyOf(scene, node)}
       />
     ),

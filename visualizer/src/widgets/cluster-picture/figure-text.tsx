@@ -3,6 +3,7 @@ import { duration } from "../../base/time";
 import type { Machine } from "../../state/cluster-map";
 import styles from "./cluster-picture.module.css";
 import type { Figure } from "./figures";
+import type { MemberNote } from "./membership";
 import { absenceText, hasWrongClock, isHealthy, isLeading, stateText } from "./node-text";
 import { SHAPES } from "./shapes";
 
@@ -15,6 +16,7 @@ export function FigureText(props: {
   figure: Figure;
   formerRole: string | undefined;
   isTroubled: boolean;
+  notes: readonly MemberNote[];
   copy: Machine["copy"];
 }) {
   const { names, servers, id } = props.figure;
@@ -38,6 +40,11 @@ export function FigureText(props: {
         {isGroup ? groupName(names, node.roleLabel) : id}
       </b>
       <span className={styles.state}>{stateOf(node, isGroup)}</span>
+      {props.notes.map(({ text, isWarning }) => (
+        <span key={text} className={isWarning ? styles.warning : undefined} title={text}>
+          {text}
+        </span>
+      ))}
       {props.formerRole !== undefined && (
         <span className={styles.warning}>was the {props.formerRole}</span>
       )}

@@ -1,4 +1,5 @@
 import type { Machine } from "../../state/cluster-map";
+import { memberNotes } from "./membership";
 import { hasWrongClock, isHealthy, isLeading } from "./node-text";
 import { byRole, isRunning, type Side, sidesOf } from "./partitions";
 import type { FaultyLink, Scene } from "./scene";
@@ -24,6 +25,7 @@ export type Grouping = (typeof GROUPINGS)[number];
 export function figuresOf(scene: Scene, grouping: Grouping): Figure[] {
   const sideOf = sideIndexes(scene);
   const suspects = suspectsOf(scene, sideOf);
+  const notes = memberNotes(scene.nodes);
   const zoneOf = (region: string) => (grouping === "across zones" ? "" : region);
   const figures = new Map<string, Figure>();
   const add = (kind: readonly unknown[], name: string, region: string, servers: Machine[]) => {
@@ -41,9 +43,12 @@ export function figuresOf(scene: Scene, grouping: Grouping): Figure[] {
     const isPlain = isHealthy(node) && !hasWrongClock(node) && !isSuspect;
     const standsAlone =
       isLeading(node) ||
+      (node.member?.singletons.length ?? 0) > 0 ||
       formerRoleOf(scene, node.name) !== undefined ||
       (grouping === "healthy" && !isPlain);
-    const kind = standsAlone ? [node.name] : [...conditionOf(node), isSuspect];
+    const kind = standsAlone
+      ? [node.name]
+      : [...conditionOf(node), isSuspect, notes.get(node.name)];
     add(kind, node.name, node.region, [node]);
   }
   for (const { name, region } of scene.picture?.clients ?? []) {
@@ -65,7 +70,7 @@ export function userCopyOf({ groups }: Scene, { role, copy }: Machine): Machine[
 /** What the servers on one card must have in common, so that its text is true of each. */
 function conditionOf(node: Machine): unknown[] {
   const clock = hasWrongClock(node) ? Math.sign(node.clockOffsetSeconds ?? 0) : 0;
-  const role = node.consensus?.role ?? node.replicationRole;
+  const role = node.consensus?.role ?? node.member?.status ?? node.replicationRole;
   return [node.role, node.status, node.quarantined, node.cordoned, role, clock];
 }
 

@@ -7,9 +7,8 @@ export function isHealthy(node: Machine): boolean {
 
 /** Whether it considers itself the leader or the primary. */
 export function isLeading(node: Machine): boolean {
-  return (
-    isHealthy(node) && (node.consensus?.role === "leader" || node.replicationRole === "primary")
-  );
+  const isLeader = node.consensus?.role === "leader" || node.member?.leader === true;
+  return isHealthy(node) && (isLeader || node.replicationRole === "primary");
 }
 
 /** Only a process reports a version and other facts. */
@@ -23,8 +22,12 @@ export function stateText(node: Machine): string {
   }
   const words = node.consensus
     ? [node.consensus.role, `term ${node.consensus.term}`]
-    : [node.replicationRole ?? node.status];
-  return [...words, ...(node.cordoned ? ["cordoned"] : [])].join(" · ");
+    : [node.member?.status ?? node.replicationRole ?? node.status];
+  return [
+    ...words,
+    ...(node.member?.leader ? ["leader"] : []),
+    ...(node.cordoned ? ["cordoned"] : []),
+  ].join(" · ");
 }
 
 /** Tells a replica that lacks a key from a node that is not meant to have it. */

@@ -1,4 +1,5 @@
 import type { Machine } from "../../state/cluster-map";
+import { clustersOf, singletonsOf } from "./membership";
 import { findPartitioned } from "./partitions";
 import type { FaultyLink } from "./scene";
 
@@ -25,6 +26,7 @@ export function summary(nodes: readonly Machine[], links?: readonly FaultyLink[]
   if (primaries.length === 0 && nodes.some((node) => node.replicationRole)) {
     parts.push("no primary");
   }
+  parts.push(...membershipParts(nodes));
   for (const status of ["down", "paused", "booting", "unreachable"] as const) {
     const count = nodes.filter((node) => node.status === status).length;
     if (count > 0) {
@@ -47,4 +49,12 @@ export function summary(nodes: readonly Machine[], links?: readonly FaultyLink[]
     parts.push(`${misses} unreachable from peers`);
   }
   return parts.join(" · ");
+}
+
+function membershipParts(nodes: readonly Machine[]): string[] {
+  const clusters = clustersOf(nodes).length;
+  return [
+    ...(clusters > 1 ? [`${clusters} clusters`] : []),
+    ...[...singletonsOf(nodes)].map(([name, hosts]) => `${name} on ${hosts.join(" and ")}`),
+  ];
 }
