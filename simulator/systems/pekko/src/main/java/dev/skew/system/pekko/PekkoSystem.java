@@ -35,7 +35,11 @@ public final class PekkoSystem implements PekkoMonitoring, PekkoOperations {
   public Optional<WorkloadTarget> target() {
     return Optional.of(
         new WorkloadTarget(
-            name(), name(), "the Pekko application", List.of(Consistency.LINEARIZABLE)));
+            name(),
+            name(),
+            "the Pekko application",
+            List.of(Consistency.LINEARIZABLE),
+            WorkloadTarget.Feature.LEADER_ROUTE));
   }
 
   @Override
