@@ -1,5 +1,6 @@
 package dev.skew.system.pekko;
 
+import dev.skew.observe.log.LogRecord;
 import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.ServerPorts;
@@ -66,6 +67,12 @@ interface PekkoOperations extends SimulatedSystem {
             listenPorts(),
             Map.of());
     return Map.of(unit(), os.server().isUp() ? List.of(jvm) : List.of());
+  }
+
+  /** The application logs plain text, whose first word is the level. */
+  @Override
+  default Optional<String> journalMessage(LogRecord logged) {
+    return Optional.of(logged.line().level().name() + " " + logged.line().message());
   }
 
   @Override
