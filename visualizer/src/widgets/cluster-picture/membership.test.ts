@@ -26,7 +26,7 @@ describe("the membership of a cluster", () => {
     const nodes = [member("a", "a b", {}, "billing"), member("b", "a b"), member("c", "")];
 
     expect(notesOf(nodes)).toEqual(["runs billing", "", ""]);
-    expect(summary(nodes)).toBe("3 nodes · billing on a");
+    expect(summary(nodes)).toBe("3 nodes · singleton on a");
   });
 
   it("tells a dead member from one that has been removed", () => {
@@ -36,7 +36,7 @@ describe("the membership of a cluster", () => {
       node("c", [], { role: "pekko", status: "down" }),
     ];
 
-    expect(notesOf(nodes)).toEqual(["1 unreachable!", "still a member!", ""]);
+    expect(notesOf(nodes)).toEqual(["cannot reach 1!", "still a member!", ""]);
   });
 
   it("shows a split brain although no node misses another", () => {
@@ -47,11 +47,11 @@ describe("the membership of a cluster", () => {
     ];
 
     expect(notesOf(nodes)).toEqual([
-      "also runs billing!, in a cluster of 1!",
-      "also runs billing!, in a cluster of 2!",
+      "billing duplicated!, in a cluster of 1!",
+      "billing duplicated!, in a cluster of 2!",
       "in a cluster of 2!",
     ]);
-    expect(summary(nodes)).toBe("3 nodes · 2 clusters · billing on a and b");
+    expect(summary(nodes)).toBe("3 nodes · 2 clusters · singletons on a and b");
   });
 
   it("does not count the singleton or the view of a paused node", () => {

@@ -54,13 +54,13 @@ export function memberNotes(nodes: readonly Machine[]): Map<string, MemberNote[]
     if (own && clusters.length > 1) {
       return warning(`in a cluster of ${node.member?.members.length}`);
     }
-    return own && node.misses.length > 0 ? warning(`${node.misses.length} unreachable`) : [];
+    return own && node.misses.length > 0 ? warning(`cannot reach ${node.misses.length}`) : [];
   };
   const dutiesOf = ({ name }: Machine): MemberNote[] => {
     const own = [...singletons].filter(([, hosts]) => hosts.includes(name));
     const isDuplicate = own.some(([, hosts]) => hosts.length > 1);
     const names = own.length === 1 ? own[0]?.[0] : `${own.length} singletons`;
-    const text = isDuplicate ? `also runs ${names}` : `runs ${names}`;
+    const text = isDuplicate ? `${names} duplicated` : `runs ${names}`;
     return own.length > 0 ? [{ text, isWarning: isDuplicate }] : [];
   };
   return new Map(nodes.map((node) => [node.name, [...dutiesOf(node), ...standingOf(node)]]));

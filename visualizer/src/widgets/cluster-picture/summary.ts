@@ -53,8 +53,10 @@ export function summary(nodes: readonly Machine[], links?: readonly FaultyLink[]
 
 function membershipParts(nodes: readonly Machine[]): string[] {
   const clusters = clustersOf(nodes).length;
+  const hosts = [...singletonsOf(nodes).values()].flat();
+  const noun = hosts.length > 1 ? "singletons" : "singleton";
   return [
     ...(clusters > 1 ? [`${clusters} clusters`] : []),
-    ...[...singletonsOf(nodes)].map(([name, hosts]) => `${name} on ${hosts.join(" and ")}`),
+    ...(hosts.length > 0 ? [`${noun} on ${[...new Set(hosts)].join(" and ")}`] : []),
   ];
 }
