@@ -30,6 +30,7 @@ import dev.skew.world.node.MachineChanged;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.node.ServerSoftware;
 import dev.skew.world.topology.NodeId;
+import dev.skew.world.workload.Endpoints;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -192,6 +193,11 @@ public final class PekkoDeployment extends Deployment {
   @Override
   public Optional<NodeId> leader() {
     return ClusterLeader.of(this);
+  }
+
+  @Override
+  public Endpoints endpoints(Topology.Node client, Endpoints configured) {
+    return configured.withLeader(this::leader);
   }
 
   public Downings downings() {
