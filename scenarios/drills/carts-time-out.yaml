@@ -1,4 +1,5 @@
 name: carts-time-out
+teaches: without a resolver, an unreachable Pekko member keeps its shards; make sure that it is dead before you down it
 description: >
   A Pekko cluster without a resolver loses members, and their carts time out.
   Nothing removes an unreachable member, so its shards stay where they are until an operator acts.
@@ -31,8 +32,8 @@ timeline:
   - { id: switch, cause: switch, at: [60s, 90s], fault: "chaos network partition --cause switch --nodes 2/role:pekko" }
 
 expect:
-  - { measure: request-success, comparator: at-least, value: 100%, start: 30s, end: 1m }
-  - { measure: request-success, comparator: at-most, value: 95%, start: 2m }
+  - { measure: write-availability, comparator: at-least, value: 100%, start: 30s, end: 1m }
+  - { measure: write-availability, comparator: at-most, value: 95%, start: 2m }
   - { alert: PekkoMembersUnreachable }
   - { invariant: one-singleton }
   - { invariant: one-entity }

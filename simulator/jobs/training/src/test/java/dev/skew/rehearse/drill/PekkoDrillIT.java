@@ -42,6 +42,25 @@ class PekkoDrillIT {
       claim partition $(echo $few | tr ' ' ,)
       """;
 
+  private static final String DOWN_THE_SILENT_NODE =
+      """
+      for node in pekko-{0..4}; do
+        if curl -s -m 1 $node:7626/alive; then other=$node; else silent=$node; fi
+      done
+      curl -s -X PUT -d operation=Down $other:7626/cluster/members/app@$silent:17355
+      sleep 40
+      """;
+
+  @Test
+  @Tag("soak")
+  void downingADeadMemberServesTheUsersAgain() throws ScenarioException {
+    DrillOutcome idle = playBriefly("power", "true").outcome().orElseThrow();
+    DrillOutcome downed = playBriefly("power", DOWN_THE_SILENT_NODE).outcome().orElseThrow();
+
+    assertThat(idle.remaining()).anyMatch(each -> each.contains("requests"));
+    assertThat(downed.remaining()).singleElement().asString().endsWith("is powered off");
+  }
+
   @Test
   void downingTheMajorityIsChargedAsASplitBrain() throws ScenarioException {
     Score score = playBriefly("switch", FIND_SIDES + "for n in $many; do down $n $minor; done");
@@ -60,17 +79,12 @@ class PekkoDrillIT {
   @Test
   @Tag("soak")
   void aDownedMemberThatIsFrozenDoesHarmOnlyOnceItResumes() throws ScenarioException {
-    String down =
-        """
-        for node in pekko-{0..4}; do
-          if curl -s -m 1 $node:7626/alive; then other=$node; else frozen=$node; fi
-        done
-        curl -s -X PUT -d operation=Down $other:7626/cluster/members/app@$frozen:17355
-        sleep 40
-        """;
+    String resume = "ssh $silent sudo systemctl kill -s CONT pekko";
 
-    assertThat(playBriefly("frozen", down).outcome().orElseThrow().harm().damage()).isEmpty();
-    assertSplitBrain(playBriefly("frozen", down + "ssh $frozen sudo systemctl kill -s CONT pekko"));
+    DrillOutcome whileFrozen = playBriefly("frozen", DOWN_THE_SILENT_NODE).outcome().orElseThrow();
+
+    assertThat(whileFrozen.harm().damage()).isEmpty();
+    assertSplitBrain(playBriefly("frozen", DOWN_THE_SILENT_NODE + resume));
   }
 
   @Test
