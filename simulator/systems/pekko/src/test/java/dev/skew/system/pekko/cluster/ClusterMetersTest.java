@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.system.pekko.api.Member;
 import dev.skew.system.pekko.api.Membership;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,8 @@ class ClusterMetersTest {
 
   private static Membership view(String text) {
     List<Member> members = text.substring(2).chars().mapToObj(ClusterMetersTest::member).toList();
-    return new Membership(text.charAt(0), members, List.of(), Optional.empty(), Optional.empty());
+    return new Membership(
+        text.charAt(0), members, List.of(), Optional.empty(), Optional.empty(), Map.of());
   }
 
   private static Member member(int letter) {
