@@ -19,11 +19,11 @@ final class ApplicationEntry {
   @SuppressWarnings("unchecked") // the adapter sends the guardian whatever it takes
   static Behavior<Object> guardian(GuardianName name, ClassLoader loader) {
     try {
-      Method factory =
-          factoryIn(Class.forName(name.className(), /* initialize= */ false, loader), name)
-              .orElseThrow(() -> withoutFactory(name));
+      Class<?> type = Class.forName(name.className(), /* initialize= */ false, loader);
+      Method factory = factoryIn(type, name).orElseThrow(() -> withoutFactory(name));
       factory.setAccessible(true);
-      return (Behavior<Object>) factory.invoke(null);
+      return (Behavior<Object>)
+          factory.invoke(isScalaObject(type) ? type.getField("MODULE$").get(null) : null);
     } catch (InvocationTargetException e) {
       throw new NodeCodeException(
           "cannot create its guardian: " + e.getCause(), "Correct " + name + ".", e.getCause());
@@ -39,10 +39,15 @@ final class ApplicationEntry {
             wanted ->
                 Arrays.stream(type.getDeclaredMethods())
                     .filter(method -> method.getName().equals(wanted)))
-        .filter(method -> Modifier.isStatic(method.getModifiers()))
+        .filter(method -> isScalaObject(type) || Modifier.isStatic(method.getModifiers()))
         .filter(method -> method.getParameterCount() == 0)
         .filter(method -> Behavior.class.isAssignableFrom(method.getReturnType()))
         .findFirst();
+  }
+
+  /** The class of an object, such as {@code Main$Root$}, has the methods of its only instance. */
+  private static boolean isScalaObject(Class<?> type) {
+    return type.getName().endsWith("$");
   }
 
   private static NodeCodeException withoutFactory(GuardianName name) {
