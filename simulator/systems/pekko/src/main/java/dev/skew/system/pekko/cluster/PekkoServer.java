@@ -193,7 +193,8 @@ public final class PekkoServer implements NodeProcess {
     return observed.runs(actor);
   }
 
-  NodeState state() {
+  /** What a team's invariants and tests see of it. */
+  public NodeState state() {
     return observed.state();
   }
 
