@@ -2,6 +2,7 @@ package dev.skew.serve.job;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.simulation.OwnCodeException;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.HistoryException;
 import dev.skew.runs.job.JobContext;
@@ -48,12 +49,14 @@ public abstract class ComputeTask extends Task<String> implements JobObserver {
     } catch (BadInputException | HistoryException e) {
       finish(failure(String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {
-      if (!isCanceled()) {
-        throw e;
+      if (isCanceled()) {
+        // A canceled job has its result. One whose server has stopped gets none: it resumes
+        // elsewhere, or reads as interrupted.
+        result.cancel(false);
+      } else {
+        finish(
+            failure(String.valueOf(OwnCodeException.findIn(e).orElseThrow(() -> e).getMessage())));
       }
-      // A canceled job has its result. One whose server has stopped gets none: it resumes
-      // elsewhere, or reads as interrupted.
-      result.cancel(false);
     }
   }
 

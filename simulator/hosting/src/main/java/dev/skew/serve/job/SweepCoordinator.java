@@ -37,6 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+import org.jspecify.annotations.Nullable;
 
 /** Assigns the seeds of one sweep to workers and collects the results. */
 final class SweepCoordinator extends AbstractBehavior<JobCommand> {
@@ -50,8 +51,13 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
   /** A run has finished. */
   record Done(ActorRef<SweepWorker.Command> worker, SeedRun run) implements JobCommand {}
 
-  /** A run has ended with an internal error. */
-  record Failed(ActorRef<SweepWorker.Command> worker) implements JobCommand {}
+  /**
+   * A run has ended without a result.
+   *
+   * @param problem what the team's own code has done; null for an internal error
+   */
+  record Failed(ActorRef<SweepWorker.Command> worker, @Nullable String problem)
+      implements JobCommand {}
 
   /**
    * One run.
@@ -144,9 +150,11 @@ final class SweepCoordinator extends AbstractBehavior<JobCommand> {
   private Behavior<JobCommand> onFailed(Failed failed) {
     Assignment task = inFlight.remove(failed.worker());
     if (task != null) {
-      error =
-          Optional.of(
-              "seed " + task.seed() + " stopped with an internal error; see the server log");
+      String problem =
+          failed.problem() == null
+              ? " stopped with an internal error; see the server log"
+              : ": " + failed.problem();
+      error = Optional.of("seed " + task.seed() + problem);
       isCanceled = true;
       waiting.clear();
     }

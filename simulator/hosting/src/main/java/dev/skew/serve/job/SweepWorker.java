@@ -1,6 +1,7 @@
 package dev.skew.serve.job;
 
 import dev.skew.alerts.ledger.ConflictCounter;
+import dev.skew.rehearse.simulation.OwnCodeException;
 import dev.skew.runs.SeedJob;
 import dev.skew.runs.SeedRequest;
 import dev.skew.serve.sandbox.PeerMessage;
@@ -102,10 +103,12 @@ final class SweepWorker extends AbstractBehavior<SweepWorker.Command> {
     try {
       advance(work)
           .ifPresent(run -> finish(new SweepCoordinator.Done(getContext().getSelf(), run)));
+    } catch (OwnCodeException e) {
+      finish(new SweepCoordinator.Failed(getContext().getSelf(), e.getMessage()));
     } catch (RuntimeException | AssertionError e) {
       // If this worker stopped instead, its seed would go to each other worker and stop it too.
       getContext().getLog().error("Seed {} of {} failed", work.seed(), work.workload().file(), e);
-      finish(new SweepCoordinator.Failed(getContext().getSelf()));
+      finish(new SweepCoordinator.Failed(getContext().getSelf(), /* problem= */ null));
     }
     if (!queue.isEmpty()) {
       getContext().getSelf().tell(Slice.NEXT);

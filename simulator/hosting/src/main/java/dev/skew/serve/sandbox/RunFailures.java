@@ -1,8 +1,10 @@
 package dev.skew.serve.sandbox;
 
+import dev.skew.rehearse.simulation.OwnCodeException;
 import dev.skew.serve.sandbox.RunProtocol.Command;
 import dev.skew.serve.sandbox.RunProtocol.Stop;
 import dev.skew.serve.sandbox.SandboxException.Kind;
+import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -41,6 +43,10 @@ final class RunFailures {
   static SandboxException explain(ActorContext<Command> context, Throwable failure) {
     if (failure instanceof SandboxException known) {
       return known;
+    }
+    Optional<OwnCodeException> ownCode = OwnCodeException.findIn(failure);
+    if (ownCode.isPresent()) {
+      return new SandboxException(Kind.CONFLICT, String.valueOf(ownCode.get().getMessage()));
     }
     context.getLog().error("the simulation of {} failed", context.getSelf().path(), failure);
     return new SandboxException(

@@ -96,7 +96,7 @@ class SweepActorIT {
     ActorRef<JobCommand> sweep = spawn(1, 2);
     sweep.tell(new SweepCoordinator.Idle(worker.ref()));
 
-    sweep.tell(new SweepCoordinator.Failed(worker.ref()));
+    sweep.tell(new SweepCoordinator.Failed(worker.ref(), null));
 
     sweep.tell(new JobCommand.Read(Query.of(Resource.STATUS), client.ref()));
     assertThat(client.receiveMessage().body())
@@ -114,7 +114,7 @@ class SweepActorIT {
       for (long seed = 1; seed <= 2; seed++) {
         real.tell(new SweepWorker.Work(new Workload("empty", "", 1), 1, seed, sweep.ref()));
 
-        sweep.expectMessage(new SweepCoordinator.Failed(real));
+        sweep.expectMessage(new SweepCoordinator.Failed(real, null));
       }
     } finally {
       kit.shutdownTestKit();
@@ -138,7 +138,7 @@ class SweepActorIT {
             new JobCommand.Read(new Query(Resource.RUNS, true, 3, 4), client.ref()),
             new JobReply(true, "{}"),
             new SweepCoordinator.Done(worker.ref(), passed(1)),
-            new SweepCoordinator.Failed(worker.ref()),
+            new SweepCoordinator.Failed(worker.ref(), null),
             new SweepWorker.Work(
                 new Workload("a", "b", 1, MonitoringFiles.NONE, "c", 5L), 1, 2, spawn(1, 1)))) {
       assertThat(KIT.serializationTestKit().verifySerialization(message, false)).isEqualTo(message);

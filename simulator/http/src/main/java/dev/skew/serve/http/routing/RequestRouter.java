@@ -1,5 +1,6 @@
 package dev.skew.serve.http.routing;
 
+import dev.skew.rehearse.simulation.OwnCodeException;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.HistoryException;
 import dev.skew.serve.http.routing.Endpoint.Access;
@@ -311,6 +312,10 @@ public final class RequestRouter {
     }
     if (cause instanceof HistoryException unreadable) {
       return HttpProblem.badRequest(unreadable);
+    }
+    Optional<OwnCodeException> ownCode = OwnCodeException.findIn(cause);
+    if (ownCode.isPresent()) {
+      return HttpProblem.badRequest(ownCode.get());
     }
     if (cause instanceof JournalUnavailableException) {
       return HttpProblem.unavailable(String.valueOf(cause.getMessage()));
