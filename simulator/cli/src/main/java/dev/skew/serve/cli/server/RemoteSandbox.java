@@ -79,6 +79,11 @@ public record RemoteSandbox(URI server, String token, String base, Consumer<Stri
     return read(postText(path, JsonText.of(body)));
   }
 
+  /** Posts the contents of a file. */
+  JsonNode postFile(String path, String text) {
+    return read(postText(path, text));
+  }
+
   public JsonNode put(String path, String text) {
     return read(send(request(path).PUT(BodyPublishers.ofString(text)).build()));
   }

@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
           + " reference at /docs."
     })
 @Example(purpose = "Serve on http://127.0.0.1:8321", line = "skew serve")
-@OptionGroup(title = "Everyday options", names = "--port --data --config")
+@OptionGroup(title = "Everyday options", names = "--port --data --config --open")
 @OptionGroup(title = "Your own content", names = "--course --scenarios --runbooks --no-project")
 @OptionGroup(title = "Hosting for a team", names = "--host --token --external-url --cluster")
 public final class ServeCommand extends CliCommand {
@@ -95,6 +95,12 @@ public final class ServeCommand extends CliCommand {
       description = "Form a cluster with all servers that use the same PostgreSQL journal.")
   private boolean isInCluster;
 
+  @Option(
+      names = "--open",
+      paramLabel = "RECORDING",
+      description = "Replay a recording in a new sandbox, and print its link.")
+  private @Nullable Path recording;
+
   @Mixin private ProjectOption project = new ProjectOption();
 
   @Override
@@ -103,12 +109,29 @@ public final class ServeCommand extends CliCommand {
     configureCommonPool();
     Server server = start();
     console.printf("Skew is listening on %s (press Ctrl-C to stop)%n", server.uri());
+    if (recording != null) {
+      open(recording, server);
+    }
     server.whenTerminated().toCompletableFuture().join();
     Optional<String> shutdownReason = server.shutdownReason();
     if (shutdownReason.isPresent()) {
       throw new BadInputException(shutdownReason.get());
     }
     return ExitCode.MET;
+  }
+
+  private void open(Path file, Server server) {
+    String serverToken = config().getString("skew.http.token");
+    RemoteSandbox client = new RemoteSandbox(server.uri(), serverToken, "", divergence -> {});
+    try {
+      OpenedRecording opened = OpenedRecording.upload(file, client);
+      opened.warnings().forEach(console::warn);
+      console.println("The recording is at " + opened.link());
+    } catch (BadInputException e) {
+      server.stop();
+      server.whenTerminated().toCompletableFuture().join();
+      throw e;
+    }
   }
 
   /**

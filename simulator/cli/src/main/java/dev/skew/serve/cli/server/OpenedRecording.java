@@ -1,0 +1,33 @@
+package dev.skew.serve.cli.server;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.skew.runs.input.InputFiles;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A recording that a server replays in a new sandbox.
+ *
+ * @param link its timeline in the web UI
+ * @param warnings why the replay may differ from the recorded run
+ */
+record OpenedRecording(String link, List<String> warnings) {
+
+  static OpenedRecording upload(Path file, RemoteSandbox server) {
+    JsonNode created = server.postFile("/api/recordings?rush=true", InputFiles.anyText(file));
+    List<String> warnings = new ArrayList<>();
+    if (created.has("divergence")) {
+      warnings.add(created.path("divergence").asText());
+    } else {
+      created.path("notes").forEach(note -> warnings.add(note.asText()));
+    }
+    String link =
+        "%s/sandboxes/%s/timeline#token=%s"
+            .formatted(
+                server.server().toString().replaceFirst("/+$", ""),
+                created.path("id").asText(),
+                created.at("/tokens/trainer").asText());
+    return new OpenedRecording(link, warnings);
+  }
+}
