@@ -6,8 +6,10 @@ import dev.skew.rehearse.run.DrillTraffic;
 import dev.skew.rehearse.scenario.AwaitedRules;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.RequiredCode;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
@@ -34,6 +36,7 @@ import java.util.OptionalLong;
  * @param ignoredAlerts the alerts that did not count as pages
  * @param isDrill whether its traffic continued past the workloads' stop times
  * @param history the history of the run; empty for that of the scenario file
+ * @param code the team's own code that the run executed
  */
 public record Recording(
     String version,
@@ -50,13 +53,40 @@ public record Recording(
     Optional<SourceText> routing,
     List<String> ignoredAlerts,
     boolean isDrill,
-    Optional<Duration> history) {
+    Optional<Duration> history,
+    List<RequiredCode> code) {
 
   public Recording {
     commands = List.copyOf(commands);
     checkpoints = List.copyOf(checkpoints);
     rules = List.copyOf(rules);
     ignoredAlerts = List.copyOf(ignoredAlerts);
+    code = List.copyOf(code);
+  }
+
+  /** Why this process cannot replay it, with the remedy; empty if it has the code. */
+  public Optional<String> missingCode() {
+    return code.stream().flatMap(each -> missing(each).stream()).findFirst();
+  }
+
+  private static Optional<String> missing(RequiredCode code) {
+    return SystemSchema.all().stream()
+        .filter(system -> system.name().equals(code.system()))
+        .flatMap(system -> system.whyUnavailable(code).stream())
+        .findFirst()
+        .map(reason -> "the recording needs " + code.describe() + ", but " + reason);
+  }
+
+  /** Says that the replay of its scenario runs other code than the recorded run, if it does. */
+  public Optional<String> changedCode(Scenario scenario) {
+    return code.stream()
+        .filter(recorded -> !RequiredCode.of(scenario.machinery()).contains(recorded))
+        .findFirst()
+        .map(
+            recorded ->
+                "the code or its configuration differs from the recorded one (%s, fingerprint %s)"
+                        .formatted(recorded.describe(), recorded.fingerprint())
+                    + ", so the replay may diverge; use the recorded build, or record the run again");
   }
 
   /** The request that replays it. A truncated recording ends at its last checkpoint. */

@@ -22,6 +22,11 @@ final class RecordingFormat {
   static final String RULES = "rules";
   static final String ROUTING = "routing";
   static final String IGNORED_ALERTS = "ignored-alerts";
+  static final String CODE = "code";
+  static final String SYSTEM = "system";
+  static final String RUNTIME = "runtime";
+  static final String CLASSES = "classes";
+  static final String FINGERPRINT = "fingerprint";
   static final String NAME = "name";
   static final String TEXT = "text";
   static final String AT = "at";

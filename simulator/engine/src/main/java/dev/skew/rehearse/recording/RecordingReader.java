@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.skew.kernel.text.BadFileException;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.RequiredCode;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Checkpoint;
@@ -83,16 +84,14 @@ public final class RecordingReader {
       throw unreadable("expected the scenario");
     }
     Optional<SourceText> profile = profile(scenario);
-    List<SourceText> rules = new ArrayList<>();
-    for (JsonNode file : scenario.path(RecordingFormat.RULES)) {
-      rules.add(source(file));
-    }
+    List<SourceText> rules = rules(scenario);
     Optional<SourceText> routing =
         scenario.has(RecordingFormat.ROUTING)
             ? Optional.of(source(scenario.path(RecordingFormat.ROUTING)))
             : Optional.empty();
     List<String> ignoredAlerts = ignoredAlerts(scenario);
     Optional<Duration> history = monitoringHistory(scenario);
+    List<RequiredCode> code = code(scenario);
     readHistory();
     return new Recording(
         header.path(RecordingFormat.VERSION).asText(),
@@ -111,7 +110,36 @@ public final class RecordingReader {
         routing,
         ignoredAlerts,
         header.path(RecordingFormat.DRILL).asBoolean(),
-        history);
+        history,
+        code);
+  }
+
+  private List<SourceText> rules(JsonNode scenario) throws UnreadableRecordingException {
+    List<SourceText> rules = new ArrayList<>();
+    for (JsonNode file : scenario.path(RecordingFormat.RULES)) {
+      rules.add(source(file));
+    }
+    return rules;
+  }
+
+  private List<RequiredCode> code(JsonNode scenario) throws UnreadableRecordingException {
+    List<RequiredCode> code = new ArrayList<>();
+    for (JsonNode each : scenario.path(RecordingFormat.CODE)) {
+      if (!isText(each, RecordingFormat.SYSTEM)
+          || !isText(each, RecordingFormat.RUNTIME)
+          || !isText(each, RecordingFormat.FINGERPRINT)) {
+        throw unreadable("code must have a system, a runtime and a fingerprint");
+      }
+      List<String> classes = new ArrayList<>();
+      each.path(RecordingFormat.CLASSES).forEach(name -> classes.add(name.asText()));
+      code.add(
+          new RequiredCode(
+              each.path(RecordingFormat.SYSTEM).asText(),
+              each.path(RecordingFormat.RUNTIME).asText(),
+              classes,
+              each.path(RecordingFormat.FINGERPRINT).asText()));
+    }
+    return code;
   }
 
   private Optional<Duration> monitoringHistory(JsonNode scenario)

@@ -2,6 +2,7 @@ package dev.skew.rehearse.recording;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.scenario.RequiredCode;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Checkpoint;
 import dev.skew.rehearse.simulation.RunListener;
@@ -53,7 +54,10 @@ public final class RecordingWriter implements RunListener {
                 .putUnlessEmpty(
                     RecordingFormat.RULES,
                     recording.rules().stream().map(RecordingWriter::source).toList())
-                .putUnlessEmpty(RecordingFormat.IGNORED_ALERTS, recording.ignoredAlerts()));
+                .putUnlessEmpty(RecordingFormat.IGNORED_ALERTS, recording.ignoredAlerts())
+                .putUnlessEmpty(
+                    RecordingFormat.CODE,
+                    recording.code().stream().map(RecordingWriter::code).toList()));
     recording.commands().forEach(this::command);
   }
 
@@ -87,6 +91,14 @@ public final class RecordingWriter implements RunListener {
   private static JsonObject.Fields source(SourceText file) {
     return json ->
         json.put(RecordingFormat.NAME, file.name()).put(RecordingFormat.TEXT, file.text());
+  }
+
+  private static JsonObject.Fields code(RequiredCode code) {
+    return json ->
+        json.put(RecordingFormat.SYSTEM, code.system())
+            .put(RecordingFormat.RUNTIME, code.runtime())
+            .put(RecordingFormat.CLASSES, code.classes())
+            .put(RecordingFormat.FINGERPRINT, code.fingerprint());
   }
 
   private void writeLine(JsonObject.Fields fields) {

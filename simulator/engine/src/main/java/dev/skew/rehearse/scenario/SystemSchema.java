@@ -106,6 +106,27 @@ public interface SystemSchema extends UnitNamed {
     return Optional.empty();
   }
 
+  /** Present if a search must give it long faults. This method is not part of the stable API. */
+  default Optional<ReactionTimes> reactionTimes() {
+    return Optional.empty();
+  }
+
+  /**
+   * The team's own code that its section names, as this process would load it. This method is not
+   * part of the stable API.
+   */
+  default Optional<RequiredCode> requiredCode(Scenario.Machinery machinery) {
+    return Optional.empty();
+  }
+
+  /**
+   * What this process lacks of the code of a recording, with the remedy. This method is not part of
+   * the stable API.
+   */
+  default Optional<String> whyUnavailable(RequiredCode code) {
+    return Optional.empty();
+  }
+
   /** A regular expression that matches the job names under which it is commonly scraped. */
   default String jobPattern() {
     return "^" + name() + "s?$";

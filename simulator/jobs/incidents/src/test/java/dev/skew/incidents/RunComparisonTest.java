@@ -82,7 +82,8 @@ class RunComparisonTest {
             Optional.empty(),
             List.of(),
             false,
-            Optional.empty());
+            Optional.empty(),
+            List.of());
     Subject subject =
         new Subject.OnRun(
             TestIncidents.read(new TimelineFile("a.csv", TIMELINE)),

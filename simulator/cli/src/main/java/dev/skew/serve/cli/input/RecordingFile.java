@@ -61,8 +61,13 @@ public record RecordingFile(Path file, Recording recording) {
           "%s: recorded by version %s, replayed by version %s; the histories may differ%n",
           file, recording.version(), services.version());
     }
+    Optional<String> missingCode = recording.missingCode();
+    if (missingCode.isPresent()) {
+      throw new BadInputException(file + ": " + missingCode.get());
+    }
     String name = file + " (" + recording.scenarioFile() + ")";
     Scenario scenario = ScenarioFile.parse(name, recording.scenarioText(), recording.model());
+    recording.changedCode(scenario).ifPresent(text -> console.printfError("%s: %s%n", file, text));
     return new InputRun(
         file.toString(),
         recording.request(scenario),

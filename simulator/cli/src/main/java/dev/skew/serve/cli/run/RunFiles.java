@@ -4,6 +4,7 @@ import dev.skew.monitoring.input.RuleFiles;
 import dev.skew.rehearse.jepsen.JepsenHistory;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.RecordingWriter;
+import dev.skew.rehearse.scenario.RequiredCode;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -110,7 +111,8 @@ final class RunFiles implements AutoCloseable {
               options.routingSource(),
               ignoredAlerts,
               false,
-              options.history()));
+              options.history(),
+              RequiredCode.of(request.scenario().machinery())));
       Objects.requireNonNull(recordingOut).commit();
     }
   }

@@ -8,6 +8,7 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.recording.Recording;
 import dev.skew.rehearse.recording.RecordingWriter;
 import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.RequiredCode;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.simulation.Listeners;
@@ -98,7 +99,8 @@ public record HistoryEndpoints(
                       source("routing", plan.monitoring().routing()),
                       plan.monitoring().ignoredAlerts(),
                       plan.isDrill() && request.scenario().model().scoresOutcomes(),
-                      plan.monitoring().history()));
+                      plan.monitoring().history(),
+                      RequiredCode.of(request.scenario().machinery())));
               runner.run(request, writer);
               writer.end();
               return text.toString();
@@ -144,6 +146,7 @@ public record HistoryEndpoints(
             given);
     MonitoringSetup setup = factory.monitoring(given, scenario);
     CheckpointVerifier verifier = new CheckpointVerifier(recording.checkpoints());
+    Optional<String> changedCode = recording.changedCode(scenario);
     boolean isVerified = verify(recording, scenario, verifier);
     return factory.createAndRespond(
         call,
@@ -162,8 +165,10 @@ public record HistoryEndpoints(
         pace,
         new InheritedHistory(recording.commands(), 0, recording.checkpoints()),
         json -> {
-          json.put("verified", isVerified).putIfPresent("divergence", verifier.divergence());
-          setup.notes().writeTo(json);
+          String cause = changedCode.map(text -> "; " + text).orElse("");
+          json.put("verified", isVerified)
+              .putIfPresent("divergence", verifier.divergence().map(text -> text + cause));
+          setup.notes().with(changedCode.stream().toList()).writeTo(json);
         });
   }
 

@@ -11,6 +11,7 @@ import dev.skew.world.fault.grammar.FaultGrammar;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 
 /** Reads the text of a recording from a request. */
 public final class UploadedRecording {
@@ -22,6 +23,10 @@ public final class UploadedRecording {
     try {
       Recording recording = RecordingReader.read(new StringReader(text));
       recording.commands().forEach(UploadedRecording::requireValid);
+      Optional<String> missingCode = recording.missingCode();
+      if (missingCode.isPresent()) {
+        throw HttpProblem.badRequest(missingCode.get());
+      }
       return recording;
     } catch (UnreadableRecordingException e) {
       throw HttpProblem.badRequest(e);

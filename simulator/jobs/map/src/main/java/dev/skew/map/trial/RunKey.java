@@ -2,6 +2,7 @@ package dev.skew.map.trial;
 
 import dev.skew.kernel.text.Sha256;
 import dev.skew.rehearse.scenario.MonitoringProfile;
+import dev.skew.rehearse.scenario.RequiredCode;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.SourceText;
 import dev.skew.rehearse.scenario.Topology;
@@ -95,6 +96,9 @@ final class RunKey {
   static Optional<String> digestOf(Object part) {
     RunKey key = new RunKey(RunKey::digestOf);
     key.addAll(key.partsOf(part), /* sorts= */ false, 0);
+    if (part instanceof Scenario.Machinery machinery) {
+      RequiredCode.of(machinery).forEach(code -> key.add(code, 0));
+    }
     return key.result().map(RunKey::digest);
   }
 

@@ -350,7 +350,8 @@ class DrillOutcomeIT {
             Optional.empty(),
             List.of(),
             true,
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
     new Simulation().run(request, writer);
     writer.end();
 

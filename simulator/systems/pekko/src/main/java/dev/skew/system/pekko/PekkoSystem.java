@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** A cluster of real Pekko actor systems, which run a team's own code or a built-in application. */
-public final class PekkoSystem implements PekkoMonitoring, PekkoOperations {
+public final class PekkoSystem implements PekkoMonitoring, PekkoOperations, PekkoTesting {
 
   @Override
   public String name() {

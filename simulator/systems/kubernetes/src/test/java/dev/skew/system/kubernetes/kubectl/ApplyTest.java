@@ -138,7 +138,8 @@ class ApplyTest extends ClusterShell {
             Optional.empty(),
             List.of(),
             false,
-            Optional.empty()));
+            Optional.empty(),
+            List.of()));
     writer.end();
     Recording read = RecordingReader.read(new StringReader(file.toString()));
     Report replay =

@@ -26,6 +26,7 @@ public final class NodeCode {
   private final URLClassLoader files;
   private final LibraryLoader libraries;
   private @Nullable Constructor<? extends NodeProgram> program;
+  private @Nullable String fingerprint;
 
   private NodeCode(List<Path> entries) {
     this.entries = List.copyOf(entries);
@@ -67,6 +68,14 @@ public final class NodeCode {
 
   public List<Path> entries() {
     return entries;
+  }
+
+  /** Identifies its classes and resources, as they were at the first call. */
+  public synchronized String fingerprint() {
+    if (fingerprint == null) {
+      fingerprint = CodeFingerprint.of(entries);
+    }
+    return fingerprint;
   }
 
   /** Whether the application has a class. It is not loaded. */
