@@ -4,7 +4,9 @@ import static dev.skew.alerts.search.ScheduledFault.SECOND_MILLIS;
 
 import dev.skew.kernel.Batches;
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.RequiredCode;
 import dev.skew.rehearse.simulation.Report.ViolationReport;
+import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.parallel.Workers;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +88,19 @@ final class Minimizer {
       // The other seed fails by itself, so it says nothing about these faults.
       smallest = smallestOfOwnSeed;
     }
-    return reproduce(smallest).orElseThrow();
+    return reproduce(smallest).orElseThrow(this::notRepeatable);
+  }
+
+  private RuntimeException notRepeatable() {
+    String problem =
+        "seed %d has given different results with the same faults".formatted(smallest.seed());
+    return RequiredCode.of(failing.template().sections().scenario().machinery()).isEmpty()
+        ? new IllegalStateException(problem)
+        : new BadInputException(
+            problem
+                + ", so the application's code is not deterministic; remove its use of files,"
+                + " system properties and other state outside the simulation. "
+                + violation.statement());
   }
 
   private void shrink() {

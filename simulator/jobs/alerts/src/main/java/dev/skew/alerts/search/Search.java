@@ -6,6 +6,7 @@ import dev.skew.kernel.text.BadFileException;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
+import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.monitor.AlertDelivery;
 import dev.skew.rehearse.scenario.Assumptions;
 import dev.skew.rehearse.scenario.FaultModel;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -36,6 +38,9 @@ public final class Search {
 
   /** Runs generated without feedback from one another. */
   private static final int BATCH_SIZE = 32;
+
+  /** The runs of a system that reacts slowly are long, so a search of it has few. */
+  private static final int SLOW_BATCH_SIZE = 8;
 
   /** A short search keeps most of its runs for random faults. */
   private static final int RUNS_PER_OPENING = 5;
@@ -54,6 +59,7 @@ public final class Search {
   private final TrialRunner runner;
   private final Workers workers;
   private final int seconds;
+  private final Optional<SlowFaults> slowFaults;
   private final ScheduleGenerator generator;
   private final Coverage coverage;
   private final ExposureCounter exposure;
@@ -64,6 +70,7 @@ public final class Search {
   private final Set<String> noise = new TreeSet<>();
   private final Map<String, SilentAlert> blind = new TreeMap<>();
   private final Set<String> warnings = new TreeSet<>();
+  private final List<UndecidedRun> undecided = new ArrayList<>();
   private String failure = "";
   private int completedRuns;
   private int failedRuns;
@@ -90,6 +97,8 @@ public final class Search {
     this.runner = new TrialRunner(simulation, alerting, scenario.monitoring());
     this.workers = workers;
     this.seconds = Math.toIntExact(Math.max(1, scenario.duration().toSeconds()));
+    this.slowFaults = SlowFaults.of(scenario, kinds, seconds);
+    slowFaults.flatMap(SlowFaults::warning).ifPresent(warnings::add);
     this.generator = generator(kinds);
     this.coverage = new Coverage(kinds);
     this.exposure = new ExposureCounter(scenario, request.style().name("runs"));
@@ -102,6 +111,9 @@ public final class Search {
   }
 
   private ScheduleGenerator generator(List<FaultKind> kinds) {
+    if (slowFaults.isPresent()) {
+      return slowFaults.get();
+    }
     return hasBursts()
         ? StandingFaults.withSwarms(kinds, scenario, seconds, factory.lastingShare())
         : new LastingFaults(kinds, seconds);
@@ -235,9 +247,10 @@ public final class Search {
             .toList();
     boolean goesOn = runBatch(openings, shouldContinue);
     corpus = new ScheduleCorpus(); // their long faults leave no room for a mutation
+    int batchSize = slowFaults.isPresent() ? SLOW_BATCH_SIZE : BATCH_SIZE;
     while (goesOn && completedRuns < request.runs()) {
       List<Schedule> batch =
-          IntStream.range(completedRuns, Math.min(completedRuns + BATCH_SIZE, request.runs()))
+          IntStream.range(completedRuns, Math.min(completedRuns + batchSize, request.runs()))
               .mapToObj(number -> next(number - openings.size()))
               .toList();
       goesOn = runBatch(batch, shouldContinue);
@@ -283,6 +296,7 @@ public final class Search {
     coverage.add(trial, isViolation);
     exposure.add(trial, isViolation);
     if (!isViolation) {
+      noteIfUndecided(trial);
       corpus.add(
           trial, properties.stream().mapToDouble(each -> each.closeness(trial)).max().orElse(0));
       return false;
@@ -295,6 +309,28 @@ public final class Search {
       }
     }
     return true;
+  }
+
+  /** A system that reacts slowly may not have recovered when its data is to be checked. */
+  private void noteIfUndecided(SearchTrial trial) {
+    List<ExpectationResult> open = trial.report().undecidedExpectations();
+    if (slowFaults.isPresent() && !open.isEmpty()) {
+      undecided.add(
+          new UndecidedRun(
+              trial.schedule().seed(),
+              trial.schedule().scenario(scenario.name() + "-undecided", expectations),
+              "%s (%s)".formatted(open.get(0).what(), open.get(0).detail())));
+    }
+  }
+
+  private List<String> allWarnings() {
+    List<String> all = new ArrayList<>(warnings);
+    if (!undecided.isEmpty()) {
+      all.add(
+          "%s remained undecided; the first on: %s"
+              .formatted(Sentences.count(undecided.size(), "run"), undecided.get(0).reason()));
+    }
+    return List.copyOf(all);
   }
 
   /** An alert is blind if it was untested in every run. */
@@ -319,7 +355,8 @@ public final class Search {
         coverage.pairs(),
         exposure.exposure(),
         stated.untried(hasBursts()),
-        List.copyOf(warnings),
-        failure);
+        allWarnings(),
+        failure,
+        List.copyOf(undecided));
   }
 }

@@ -17,6 +17,7 @@ import java.util.List;
  * @param warnings about the routing of pages, the assumptions of the scenario and undecided
  *     expectations
  * @param failure why the search fails even without findings; empty if it does not
+ * @param undecided listed only for a system that reacts slowly
  */
 public record SearchResult(
     String scenario,
@@ -30,7 +31,8 @@ public record SearchResult(
     Exposure exposure,
     List<String> untried,
     List<String> warnings,
-    String failure) {
+    String failure,
+    List<UndecidedRun> undecided) {
 
   public boolean passed() {
     return findings.isEmpty() && failure.isEmpty();

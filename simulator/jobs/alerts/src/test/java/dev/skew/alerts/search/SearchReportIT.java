@@ -252,7 +252,8 @@ class SearchReportIT {
         counter(LOCK).exposure(),
         List.of(),
         List.of(),
-        "");
+        "",
+        List.of());
   }
 
   private static ExposureCounter counter(String text) {
