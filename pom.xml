@@ -45,6 +45,7 @@
     <module>simulator/jobs/alerts</module>
     <module>simulator/jobs/setup</module>
     <module>simulator/jobs/incidents</module>
+    <module>simulator/cluster-testkit</module>
     <module>simulator/hosting</module>
     <module>simulator/http</module>
     <module>simulator/mcp</module>

@@ -518,6 +518,19 @@
       <dependencies>
         <dependency>
           <groupId>dev.skew</groupId>
+          <artifactId>skew-cluster-testkit</artifactId>
+          <version>${project.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
+          <artifactId>skew-cluster-testkit</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>dev.skew</groupId>
           <artifactId>skew-kernel</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>
