@@ -261,6 +261,14 @@ class PekkoClusterIT {
   }
 
   @Test
+  void aSearchPassesIfTheBrokenInvariantIsTolerated() {
+    PekkoCluster tolerant =
+        NOTES.withWorkload(1, 5).withDuration(ofSeconds(130)).tolerating("acknowledged-writes");
+
+    assertThatCode(() -> tolerant.search(24)).doesNotThrowAnyException();
+  }
+
+  @Test
   @Tag("soak")
   void aSearchFindsTwoSingletonsAfterALongPause() {
     assertThat(failureOf(() -> TICKER.search(20)))

@@ -37,9 +37,8 @@ interface PekkoTesting extends SimulatedSystem {
     if (nodes.nodes().isEmpty()) {
       return List.of();
     }
-    List<String> downtimes = List.of("--down 1s", "--down 30s");
     return List.of(
-        new AimedFault(nodes.name("restart"), "chaos node restart", nodes.groups(), downtimes)
+        new AimedFault(nodes.name("restart"), "chaos unit restart", nodes.groups(), List.of(""))
             .in(FaultFamily.CRASH));
   }
 
