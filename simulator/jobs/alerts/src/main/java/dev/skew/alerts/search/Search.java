@@ -112,7 +112,7 @@ public final class Search {
 
   private ScheduleGenerator generator(List<FaultKind> kinds) {
     if (slowFaults.isPresent()) {
-      return slowFaults.get();
+      return StandingFaults.withSlowFaults(kinds, scenario, slowFaults.get());
     }
     return hasBursts()
         ? StandingFaults.withSwarms(kinds, scenario, seconds, factory.lastingShare())

@@ -37,11 +37,13 @@ record SlowFaults(List<List<FaultKind>> families, ReactionTimes times, int secon
 
   /** Empty unless the scenario has nodes of a system that reacts slowly. */
   static Optional<SlowFaults> of(Scenario scenario, List<FaultKind> kinds, int seconds) {
+    List<List<FaultKind>> families = Swarms.byFamily(StandingFaults.passing(kinds));
     return SystemSchema.all().stream()
         .filter(system -> !scenario.topology().withRole(system.name()).isEmpty())
         .flatMap(system -> system.reactionTimes().stream())
         .max(Comparator.comparing(ReactionTimes::failover))
-        .map(times -> new SlowFaults(Swarms.byFamily(kinds), times, seconds));
+        .filter(times -> !families.isEmpty())
+        .map(times -> new SlowFaults(families, times, seconds));
   }
 
   /** A result without findings says little if no fault has outlasted a failover. */

@@ -18,12 +18,27 @@ record StandingFaults(List<List<FaultKind>> families, Bursts bursts, ScheduleGen
   /** The generator of a search in bursts. */
   static ScheduleGenerator withSwarms(
       List<FaultKind> kinds, Scenario scenario, int seconds, double lastingShare) {
-    List<List<FaultKind>> standing =
-        Swarms.byFamily(kinds.stream().filter(StandingFaults::isStanding).toList());
-    List<FaultKind> passing = kinds.stream().filter(each -> !isStanding(each)).toList();
+    List<List<FaultKind>> standing = standingFamilies(kinds);
+    List<FaultKind> passing = passing(kinds);
     Bursts bursts = Bursts.of(scenario, seconds, Swarms.MAX_FAULTS - standing.size());
     return new StandingFaults(
         standing, bursts, new Swarms(new LastingFaults(passing, seconds), bursts, lastingShare));
+  }
+
+  /** The generator of a search of a system that reacts slowly. */
+  static ScheduleGenerator withSlowFaults(
+      List<FaultKind> kinds, Scenario scenario, SlowFaults slow) {
+    return new StandingFaults(
+        standingFamilies(kinds), Bursts.of(scenario, slow.seconds(), Swarms.MAX_FAULTS), slow);
+  }
+
+  /** The kinds of which a run can have several faults. */
+  static List<FaultKind> passing(List<FaultKind> kinds) {
+    return kinds.stream().filter(each -> !isStanding(each)).toList();
+  }
+
+  private static List<List<FaultKind>> standingFamilies(List<FaultKind> kinds) {
+    return Swarms.byFamily(kinds.stream().filter(StandingFaults::isStanding).toList());
   }
 
   @Override
