@@ -269,6 +269,25 @@ class PekkoClusterIT {
   }
 
   @Test
+  void aSearchFailsIfALongerRunIsStillUndecided() throws Exception {
+    PekkoCluster fragile =
+        PekkoCluster.of(Notes.class, "trustingTheClock")
+            .withNodes(1)
+            .withAdapter(Notes.class)
+            .withWorkload(1, 3)
+            .withDuration(ofSeconds(130))
+            .withoutFaults("crash")
+            .withoutFaults("pause")
+            .withoutFaults("partition")
+            .withoutFaults("other");
+
+    SimulationFailure failure = failureOf(() -> fragile.search(16));
+
+    assertThat(failure).hasMessageContainingAll("could not decide", "is undecided");
+    assertThat(scenarioOf(recordingOf(failure)).duration()).isEqualTo(ofSeconds(260));
+  }
+
+  @Test
   @Tag("soak")
   void aSearchFindsTwoSingletonsAfterALongPause() {
     assertThat(failureOf(() -> TICKER.search(20)))

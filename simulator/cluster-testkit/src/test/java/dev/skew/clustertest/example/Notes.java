@@ -23,9 +23,26 @@ public final class Notes implements WorkloadAdapter<Notes.Request> {
   public record Request(String key, Optional<String> text, ActorRef<Optional<String>> replyTo) {}
 
   public static Behavior<Request> create() {
+    return serving(Long.MAX_VALUE);
+  }
+
+  /** Stops answering for good once the wall clock has jumped by a second. */
+  public static Behavior<Request> trustingTheClock() {
+    return serving(1_000);
+  }
+
+  private static long clockOffsetMillis() {
+    return System.currentTimeMillis() - System.nanoTime() / 1_000_000;
+  }
+
+  private static Behavior<Request> serving(long maxJumpMillis) {
     Map<String, String> notes = new HashMap<>();
+    long offsetMillis = clockOffsetMillis();
     return Behaviors.receive(
         (context, request) -> {
+          if (Math.abs(clockOffsetMillis() - offsetMillis) > maxJumpMillis) {
+            return Behaviors.ignore();
+          }
           context.getLog().info("request for {}", request.key());
           request.text().ifPresent(text -> notes.put(request.key(), text));
           request.replyTo().tell(Optional.ofNullable(notes.get(request.key())));

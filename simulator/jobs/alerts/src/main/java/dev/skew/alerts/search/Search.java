@@ -14,6 +14,7 @@ import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.AlertingConfig;
+import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.input.BadInputException;
@@ -266,7 +267,7 @@ public final class Search {
       return false;
     }
     List<Supplier<SearchTrial>> tasks = new ArrayList<>();
-    schedules.forEach(schedule -> tasks.add(() -> runner.run(schedule, expectations)));
+    schedules.forEach(schedule -> tasks.add(() -> runWithRecovery(schedule)));
     for (SearchTrial trial : workers.runAll(tasks)) {
       completedRuns++;
       if (recordTrial(trial, shouldContinue) && !shouldContinue.test(result())) {
@@ -274,6 +275,16 @@ public final class Search {
       }
     }
     return true;
+  }
+
+  /** A slow system that cannot be checked at the end of a run gets one that is twice as long. */
+  private SearchTrial runWithRecovery(Schedule schedule) {
+    SearchTrial trial = runner.run(schedule, expectations);
+    boolean needsTime =
+        slowFaults.isPresent()
+            && trial.report().verdict() == Report.Verdict.UNDECIDED
+            && schedule.seconds() == seconds;
+    return needsTime ? runner.run(schedule.withSeconds(2 * seconds), expectations) : trial;
   }
 
   private Schedule next(int number) {
