@@ -57,7 +57,7 @@ class ModulesTest {
     List<Path> modules = Checkout.modules();
 
     assertThat(
-            Pattern.compile("class=\"module\"[^>]*>(\\w+)<")
+            Pattern.compile("class=\"module\"[^>]*>([\\w-]+)<")
                 .matcher(picture)
                 .results()
                 .map(match -> match.group(1)))
