@@ -30,6 +30,7 @@ record Target(String system, String role, String nodes, String name, String kind
           server("mysql", "mysql-1", SERVERS),
           server("postgres", "postgres-0", CLIENTS),
           server("postgres", "postgres-1", SERVERS),
+          server("pekko", "pekko-0", CLIENTS),
           service("gateway", CLIENTS),
           service("web", CLIENTS),
           service("ledger", CLIENTS),
