@@ -75,6 +75,12 @@ enum LabFault {
         : IntStream.range(0, NODES).filter(node -> !targets.contains(node)).boxed().toList();
   }
 
+  /** Whether it keeps two nodes from hearing each other. */
+  boolean separates(int one, int other) {
+    return (targets.contains(one) && peers().contains(other))
+        || (targets.contains(other) && peers().contains(one));
+  }
+
   /** Empty if it lasts until the end of the trial. */
   Optional<Duration> duration() {
     return switch (this) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +30,10 @@ record TrialLog(LabFault fault, List<Line> lines) {
   private static final Pattern STARTS = Pattern.compile("starting singleton actor \\S+/invoicer]");
   private static final Pattern STOPS = Pattern.compile("stopping singleton actor \\S+/invoicer]");
   private static final Pattern DECISION = Pattern.compile("SBR took decision (\\w+)");
+  private static final Pattern LATE_HEARTBEAT = Pattern.compile("heartbeat was delayed");
+  private static final Pattern SUSPICION =
+      Pattern.compile("Marking node as UNREACHABLE \\[Member\\(\\S+@([\\d.]+):\\d+, Up\\)");
+  private static final double QUIET_SECONDS = 15;
 
   /**
    * One line of a node.
@@ -79,8 +84,34 @@ record TrialLog(LabFault fault, List<Line> lines) {
     }
   }
 
+  /**
+   * The signs that a real node lacked CPU time: a late heartbeat, or a suspicion that the fault does
+   * not explain. Clusters that start cause late heartbeats, so those count only near the fault.
+   */
+  List<Line> disturbances() {
+    return lines.stream().filter(line -> isLateHeartbeat(line) || isFalseSuspicion(line)).toList();
+  }
+
+  private boolean isLateHeartbeat(Line line) {
+    boolean isPaused =
+        fault.action() == LabFault.Action.PAUSE && fault.targets().contains(line.node());
+    return line.has(LATE_HEARTBEAT)
+        && line.seconds() > -QUIET_SECONDS
+        && !(isPaused && line.seconds() > 0);
+  }
+
+  private boolean isFalseSuspicion(Line line) {
+    Matcher suspicion = SUSPICION.matcher(line.text());
+    if (!suspicion.find()) {
+      return false;
+    }
+    int suspect = LabNetwork.nodeAt(suspicion.group(1));
+    boolean hasEnded = end(suspect).filter(seconds -> seconds < line.seconds()).isPresent();
+    return line.seconds() < 0 || !(hasEnded || fault.separates(line.node(), suspect));
+  }
+
   /** When the process of a node ended. */
-  Optional<Double> end(int node) {
+  private Optional<Double> end(int node) {
     return linesOf(node).filter(line -> line.text().equals(ENDED)).map(Line::seconds).findFirst();
   }
 
