@@ -31,7 +31,8 @@ final class LabNetwork implements AutoCloseable {
 
   static LabNetwork create() throws IOException {
     Process holder =
-        new ProcessBuilder("unshare", "--net", "sh", "-c", "ip link set lo up && echo up && exec cat")
+        new ProcessBuilder(
+                "unshare", "--net", "sh", "-c", "ip link set lo up && echo up && exec cat")
             .redirectErrorStream(true)
             .start();
     // Until it answers, the holder may still be in the machine's own namespace.
@@ -67,7 +68,9 @@ final class LabNetwork implements AutoCloseable {
     String drop = "iptables -A INPUT -s %s -d %s -j DROP";
     String one = addressesOf(nodes);
     String other = addressesOf(peers);
-    run(inside(List.of("sh", "-c", drop.formatted(one, other) + " && " + drop.formatted(other, one))));
+    run(
+        inside(
+            List.of("sh", "-c", drop.formatted(one, other) + " && " + drop.formatted(other, one))));
   }
 
   private static String addressesOf(List<Integer> nodes) {

@@ -26,7 +26,8 @@ final class RealNode implements AutoCloseable {
   }
 
   static RealNode launch(int number, List<String> command) throws IOException {
-    RealNode node = new RealNode(number, new ProcessBuilder(command).redirectErrorStream(true).start());
+    RealNode node =
+        new RealNode(number, new ProcessBuilder(command).redirectErrorStream(true).start());
     Thread reader = new Thread(node::readOutput, "pekko-lab-node-" + number);
     reader.setDaemon(true);
     reader.start();

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -25,8 +26,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Runs each fault on a real cluster, and compares it with the recording. {@code -Dupdate=true}
- * records the results, {@code -Dfaults=REGEX} selects faults, and {@code -Dlabs=N} limits the
- * clusters that run at a time.
+ * records the results, {@code -Dfaults=REGEX} selects faults, {@code -Dtrials=N} repeats each, and
+ * {@code -Dlabs=N} limits the clusters that run at a time.
  */
 @Order(1)
 @ResourceLock(Soak.LABS)
@@ -35,18 +36,24 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 class RealPekkoIT {
 
   private static final int LABS = Integer.getInteger("labs", 4);
+  private static final int TRIALS = Integer.getInteger("trials", 1);
   private static final Pattern FAULTS = Pattern.compile(System.getProperty("faults", ""));
   private static final Duration HEALTHY = Duration.ofSeconds(20);
 
   /** Lines about the conditions of the trials. */
   private final List<String> notes = new ArrayList<>();
 
+  private int finishedTrials;
+
   @Test
   void aRealClusterDoesWhatIsRecorded(@TempDir Path scratch) throws Exception {
     Optional<String> unavailable = LabNetwork.unavailableReason();
     assumeTrue(unavailable.isEmpty(), unavailable.orElse(""));
     List<LabFault> faults =
-        Stream.of(LabFault.values()).filter(fault -> FAULTS.matcher(fault.label()).find()).toList();
+        Stream.of(LabFault.values())
+            .filter(fault -> FAULTS.matcher(fault.label()).find())
+            .flatMap(fault -> Collections.nCopies(TRIALS, fault).stream())
+            .toList();
     assertThat(faults).as("the faults that -Dfaults selects").isNotEmpty();
     NodeJvm jvm = NodeJvm.prepare(scratch);
 
@@ -69,11 +76,11 @@ class RealPekkoIT {
   /** A disturbed trial is repeated once. */
   private List<TrialResult> undisturbedResults(List<LabFault> faults, NodeJvm jvm)
       throws Exception {
-    List<TrialLog> logs = new ArrayList<>(runSideBySide(faults, jvm, "real"));
+    List<TrialLog> logs = new ArrayList<>(runSideBySide(faults, jvm));
     List<LabFault> disturbed =
         logs.stream().filter(log -> !log.disturbances().isEmpty()).map(TrialLog::fault).toList();
-    logs.removeIf(log -> disturbed.contains(log.fault()));
-    logs.addAll(runSideBySide(disturbed, jvm, "repeated"));
+    logs.removeIf(log -> !log.disturbances().isEmpty());
+    logs.addAll(runSideBySide(disturbed, jvm));
 
     assertThat(logs.stream().flatMap(log -> log.disturbances().stream()))
         .as("signs of a busy machine; stop other work, or lower -Dlabs")
@@ -82,8 +89,7 @@ class RealPekkoIT {
   }
 
   /** A cluster that starts would disturb the others, so no fault begins until all are up. */
-  private List<TrialLog> runSideBySide(List<LabFault> faults, NodeJvm jvm, String name)
-      throws Exception {
+  private List<TrialLog> runSideBySide(List<LabFault> faults, NodeJvm jvm) throws Exception {
     List<RealCluster> clusters = new ArrayList<>();
     ExecutorService pool = Executors.newCachedThreadPool();
     try {
@@ -99,8 +105,9 @@ class RealPekkoIT {
       List<TrialLog> logs = new ArrayList<>();
       for (Future<TrialLog> trial : pool.invokeAll(trials)) {
         TrialLog log = trial.get();
+        String name = "real-" + ++finishedTrials;
         log.save(name);
-        note(log.fault().label() + " had " + log.disturbances().size() + " disturbances");
+        note("%s had %d disturbances: %s".formatted(name, log.disturbances().size(), log.result()));
         logs.add(log);
       }
       return logs;

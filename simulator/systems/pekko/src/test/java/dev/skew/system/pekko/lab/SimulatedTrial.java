@@ -24,7 +24,6 @@ import java.util.stream.IntStream;
 /** Skew's side of a trial. */
 final class SimulatedTrial implements RunListener {
 
-  private static final int SEEDS = 3;
   private static final int JOIN_INTERVAL_SECONDS = 6;
   private static final int FAULT_SECOND = 50;
 
@@ -33,10 +32,10 @@ final class SimulatedTrial implements RunListener {
 
   private SimulatedTrial() {}
 
-  /** The results of the seeds that make up a prediction. */
-  static List<TrialResult> results(LabFault fault) throws IOException {
+  /** The results of the first seeds. */
+  static List<TrialResult> results(LabFault fault, int seeds) throws IOException {
     List<TrialResult> results = new ArrayList<>();
-    for (int seed = 1; seed <= SEEDS; seed++) {
+    for (int seed = 1; seed <= seeds; seed++) {
       TrialLog log = run(fault, seed);
       log.save("seed-" + seed);
       results.add(log.result());

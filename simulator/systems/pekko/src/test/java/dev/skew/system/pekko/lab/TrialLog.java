@@ -30,6 +30,7 @@ record TrialLog(LabFault fault, List<Line> lines) {
   private static final Pattern STARTS = Pattern.compile("starting singleton actor \\S+/invoicer]");
   private static final Pattern STOPS = Pattern.compile("stopping singleton actor \\S+/invoicer]");
   private static final Pattern DECISION = Pattern.compile("SBR took decision (\\w+)");
+  private static final Pattern SHUTDOWN = Pattern.compile("Running CoordinatedShutdown");
   private static final Pattern LATE_HEARTBEAT = Pattern.compile("heartbeat was delayed");
   private static final Pattern SUSPICION =
       Pattern.compile("Marking node as UNREACHABLE \\[Member\\(\\S+@([\\d.]+):\\d+, Up\\)");
@@ -58,9 +59,11 @@ record TrialLog(LabFault fault, List<Line> lines) {
 
   TrialResult result() {
     requireOneSingletonOnTheOldest();
+    List<Integer> running =
+        IntStream.range(0, LabFault.NODES).filter(node -> end(node).isEmpty()).boxed().toList();
     return new TrialResult(
         fault,
-        IntStream.range(0, LabFault.NODES).filter(node -> end(node).isEmpty()).boxed().toList(),
+        running.stream().filter(node -> !beginsShutdown(node)).toList(),
         lines.stream()
             .filter(line -> line.node() != 0 && line.has(STARTS))
             .map(Line::seconds)
@@ -70,7 +73,12 @@ record TrialLog(LabFault fault, List<Line> lines) {
         linesOf(0)
             .flatMap(line -> DECISION.matcher(line.text()).results())
             .map(decision -> decision.group(1))
-            .findFirst());
+            .findFirst(),
+        running.stream().filter(this::beginsShutdown).toList());
+  }
+
+  private boolean beginsShutdown(int node) {
+    return linesOf(node).anyMatch(line -> line.has(SHUTDOWN));
   }
 
   private void requireOneSingletonOnTheOldest() {
@@ -85,8 +93,9 @@ record TrialLog(LabFault fault, List<Line> lines) {
   }
 
   /**
-   * The signs that a real node lacked CPU time: a late heartbeat, or a suspicion that the fault does
-   * not explain. Clusters that start cause late heartbeats, so those count only near the fault.
+   * The signs that a real node lacked CPU time: a late heartbeat, or a suspicion that the fault
+   * does not explain. Clusters that start cause late heartbeats, so those count only near the
+   * fault.
    */
   List<Line> disturbances() {
     return lines.stream().filter(line -> isLateHeartbeat(line) || isFalseSuspicion(line)).toList();

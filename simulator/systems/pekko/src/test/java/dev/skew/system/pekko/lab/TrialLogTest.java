@@ -38,6 +38,21 @@ class TrialLogTest {
   }
 
   @Test
+  void aNodeWhoseShutdownHangsIsNoSurvivor() {
+    String shutdown = "Running CoordinatedShutdown with reason [ClusterDowningReason]";
+    TrialLog log =
+        logOf(
+            LabFault.SPLIT,
+            new Line(-30, 0, STARTS),
+            new Line(26, 0, shutdown),
+            new Line(26, 1, shutdown),
+            new Line(28, 1, TrialLog.ENDED));
+
+    assertThat(log.result().survivors()).containsExactly(2, 3, 4);
+    assertThat(log.result().hanging()).containsExactly(0);
+  }
+
+  @Test
   void aTrialWhoseSingletonWasNotOnTheOldestHasNoResult() {
     TrialLog log = logOf(LabFault.SPLIT, new Line(-30, 1, STARTS));
 

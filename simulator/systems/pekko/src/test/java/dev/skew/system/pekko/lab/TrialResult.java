@@ -12,11 +12,12 @@ import java.util.stream.Stream;
 /**
  * The outcome of one trial. Times are in seconds since the fault began.
  *
- * @param survivors the nodes whose process still runs at the end
+ * @param survivors the nodes that still run at the end, and have not begun to shut down
  * @param handover when the singleton first started on a node other than the oldest
  * @param twoSingletons for how long it ran on several nodes, not counting paused ones
  * @param oldestEnds when the process of the oldest node ended
  * @param oldestDecides the first decision of that node's split brain resolver
+ * @param hanging the nodes that have begun to shut down, but whose process does not end
  */
 record TrialResult(
     LabFault fault,
@@ -24,16 +25,23 @@ record TrialResult(
     Optional<Double> handover,
     double twoSingletons,
     Optional<Double> oldestEnds,
-    Optional<String> oldestDecides) {
+    Optional<String> oldestDecides,
+    List<Integer> hanging) {
 
-  private static final String COLUMNS = "%-18s %-10s %-9s %-15s %-12s %s";
+  private static final String COLUMNS = "%-18s %-10s %-9s %-15s %-12s %-28s %s";
   private static final String NONE = "-";
   private static final double TOLERANCE_RATIO = 0.2;
   private static final double TOLERANCE_SECONDS = 3;
 
   static final String HEADING =
       COLUMNS.formatted(
-          "# fault", "survivors", "handover", "two-singletons", "oldest-ends", "oldest-decides");
+          "# fault",
+          "survivors",
+          "handover",
+          "two-singletons",
+          "oldest-ends",
+          "oldest-decides",
+          "hanging");
 
   /** Of the trials with the most frequent survivors, the one with the median handover time. */
   static TrialResult typical(List<TrialResult> trials) {
@@ -61,18 +69,24 @@ record TrialResult(
     return survivors.equals(other.survivors);
   }
 
+  /** The first predictions lack the last column. */
   static TrialResult parse(String row) {
     String[] cells = row.split(" +", -1);
     return new TrialResult(
         LabFault.labeled(cells[0]),
-        cell(cells[1]).stream()
-            .flatMap(nodes -> Stream.of(nodes.split(",", -1)))
-            .map(Integer::valueOf)
-            .toList(),
+        nodes(cells[1]),
         cell(cells[2]).map(Double::valueOf),
         Double.parseDouble(cells[3]),
         cell(cells[4]).map(Double::valueOf),
-        cell(cells[5]));
+        cell(cells[5]),
+        cells.length > 6 ? nodes(cells[6]) : List.of());
+  }
+
+  private static List<Integer> nodes(String text) {
+    return cell(text).stream()
+        .flatMap(nodes -> Stream.of(nodes.split(",", -1)))
+        .map(Integer::valueOf)
+        .toList();
   }
 
   private static Optional<String> cell(String text) {
@@ -84,11 +98,16 @@ record TrialResult(
   public String toString() {
     return COLUMNS.formatted(
         fault.label(),
-        survivors.isEmpty() ? NONE : survivors.stream().map(String::valueOf).collect(joining(",")),
+        format(survivors),
         handover.map(TrialResult::format).orElse(NONE),
         format(twoSingletons),
         oldestEnds.map(TrialResult::format).orElse(NONE),
-        oldestDecides.orElse(NONE));
+        oldestDecides.orElse(NONE),
+        format(hanging));
+  }
+
+  private static String format(List<Integer> nodes) {
+    return nodes.isEmpty() ? NONE : nodes.stream().map(String::valueOf).collect(joining(","));
   }
 
   private static String format(double seconds) {
