@@ -13,8 +13,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares Skew with what a real cluster did. {@code -Dpredict=true} stores first predictions. */
 class RecordedPekkoIT {
 
+  private static final int SEEDS = 3;
+
   /** The short split ends in a race, so its median needs many seeds. */
-  private static final int SEEDS = Soak.ENABLED ? 31 : 3;
+  private static final int SEEDS_OF_A_RACE = 31;
 
   static List<LabFault> faults() {
     return Soak.ENABLED
@@ -26,8 +28,9 @@ class RecordedPekkoIT {
   @MethodSource("faults")
   void theSurvivorsAndTheHandoverAreThoseOfTheRealCluster(LabFault fault) throws IOException {
     TrialResult real = TrialResult.typical(ResultFile.RECORDED.trialsOf(fault));
+    int seeds = fault == LabFault.SHORT_SPLIT ? SEEDS_OF_A_RACE : SEEDS;
 
-    TrialResult simulated = TrialResult.typical(SimulatedTrial.results(fault, SEEDS));
+    TrialResult simulated = TrialResult.typical(SimulatedTrial.results(fault, seeds));
 
     assertThat(simulated).matches(trial -> trial.predicts(real), "is like " + real);
     if (fault == LabFault.PAUSE_OLDEST) {
@@ -47,7 +50,8 @@ class RecordedPekkoIT {
     for (LabFault fault : LabFault.values()) {
       if (Boolean.getBoolean("predict") && file.trialsOf(fault).isEmpty()) {
         file.update(
-            "Seeds 1 to 3, stored before the first real trial.", SimulatedTrial.results(fault, 3));
+            "Seeds 1 to 3, stored before the first real trial.",
+            SimulatedTrial.results(fault, SEEDS));
       }
 
       assertThat(file.trialsOf(fault)).as("-Dpredict=true adds %s", fault.label()).isNotEmpty();
