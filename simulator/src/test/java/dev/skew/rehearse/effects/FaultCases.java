@@ -27,8 +27,8 @@ final class FaultCases {
           onNodes(CLIENTS, "firewall add --chain forward"),
           onNodes(CLIENTS, "firewall add --chain input --dport 80:9000 --state any"),
           onNodes(CLIENTS, "firewall add --chain input --state established"),
-          beforeRestart("firewall add --chain input --dport 1:65535 --state new"),
-          beforeRestart("firewall add --chain input --dport 1:65535 --state syn"),
+          beforeRestart("firewall add --chain input --dport 23:65535 --state new"),
+          beforeRestart("firewall add --chain input --dport 23:65535 --state syn"),
           onNodes(CLIENTS, "host nic-errors --probability 40%"));
 
   private static final List<FaultCase> MACHINES =
@@ -137,7 +137,8 @@ final class FaultCases {
           onService(SERVERS, "fail-once").repeated(),
           onService(CLIENTS, "pool-leak --share 100%"),
           onService(CLIENTS, "slow-query --work 20s"),
-          onService(SERVERS, "flush"),
+          // A queue that keeps up has nothing to purge, so its consumer stops first.
+          onService(SERVERS, "flush").with(-8, "node pause --nodes mailer-0"),
           onService(SERVERS, "poison"),
           onService(CLIENTS, "stale-address --dependency mysql")
               .with(2, "replication promote --node mysql-1"),
@@ -208,9 +209,12 @@ final class FaultCases {
     return FaultCase.of(witness, release + " " + flaw).comparedWith(release);
   }
 
-  /** The fault shows once the node has to open its connections again. */
+  /**
+   * The fault shows once the node has to open its connections again. Its ports must spare SSH, or
+   * it is refused. The whole role restarts, because a selector can choose another node each time.
+   */
   private static FaultCase beforeRestart(String command) {
-    return onNodes(MONITORING, command).with(2, "node crash --nodes {nodes} --duration 3s");
+    return onNodes(MONITORING, command).with(2, "node crash --nodes role:{role} --duration 3s");
   }
 
   private static FaultCase configure(String flaw) {

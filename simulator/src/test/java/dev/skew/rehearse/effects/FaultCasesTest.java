@@ -2,6 +2,7 @@ package dev.skew.rehearse.effects;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.scenario.ScenarioException;
 import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.rehearse.scenario.Topology;
 import dev.skew.world.fault.Fault;
@@ -55,6 +56,28 @@ class FaultCasesTest {
     }
 
     assertThat(missing).as("variants without a case in FaultCases").isEmpty();
+  }
+
+  /** Only the soak profile runs every case, and a case that no scenario may have proves nothing. */
+  @Test
+  void everyCaseIsValidOnSomeTarget() throws ScenarioException {
+    List<String> invalid = new ArrayList<>();
+    for (FaultCase fault : FaultCases.ALL) {
+      if (!isValidOnSomeTarget(fault)) {
+        invalid.add(fault.command());
+      }
+    }
+
+    assertThat(invalid).isEmpty();
+  }
+
+  private static boolean isValidOnSomeTarget(FaultCase fault) throws ScenarioException {
+    for (Pair pair : Pair.allOf(fault)) {
+      if (pair.setting().accepts(pair.command())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * On every target, a fault has a measured effect or is refused. Outside the soak profile, a sample
@@ -85,6 +86,17 @@ class FaultEffectsIT {
       assertThat(disturbed.series().equals(undisturbed.series())).as(placebo).isFalse();
       assertThat(controls.changedIn(disturbed, Witness.MONITORING)).as(placebo).isEmpty();
     }
+  }
+
+  /** Its effect depends on the state of its target, so it does not wait for the sample. */
+  @ParameterizedTest
+  @ValueSource(strings = {"pages", "emails"})
+  void aFlushEmptiesACacheOrAQueue(String service) throws ScenarioException {
+    String command = "service flush --service " + service;
+    Pair pair =
+        Pair.all().stream().filter(each -> each.command().equals(command)).findAny().orElseThrow();
+
+    assertThat(TRIALS.run(pair)).isEqualTo(Outcome.EFFECT);
   }
 
   @Test
