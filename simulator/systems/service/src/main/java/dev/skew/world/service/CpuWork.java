@@ -1,6 +1,7 @@
 package dev.skew.world.service;
 
 import dev.skew.kernel.Horizon;
+import dev.skew.kernel.SimTime;
 import dev.skew.world.sampling.LoadGauge;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -10,6 +11,9 @@ final class CpuWork {
 
   /** The number of samples over which the load of each one is spread. */
   private static final int SMOOTHED_SAMPLES = 8;
+
+  /** Work with more time left is sped up by a repair, even if nothing has delayed it. */
+  private static final long LONGEST_REMAINDER_NANOS = SimTime.MINUTE;
 
   /** The work of some requests of one handler. It is compared by identity. */
   static final class Piece {
@@ -119,12 +123,20 @@ final class CpuWork {
         backlog.entrySet().stream()
             .anyMatch(each -> slowdownOf(each.getKey()) < each.getValue().slowdown());
     if (isFaster
-        && backlog.values().stream().anyMatch(Plan::isDelayed)
+        && backlog.values().stream().anyMatch(this::holdsUpRecovery)
         && context.cpu.withdrawWork(context.nowNanos())) {
       Map<Piece, Plan> withdrawn = new LinkedHashMap<>(backlog);
       backlog.clear();
       withdrawn.forEach(this::resume);
     }
+  }
+
+  /**
+   * Long work can occupy all CPUs without a delay: there may be no more workers than CPUs, and a
+   * processor does not queue work that is longer than its schedule.
+   */
+  private boolean holdsUpRecovery(Plan plan) {
+    return plan.isDelayed() || plan.cpuEndNanos() - context.nowNanos() > LONGEST_REMAINDER_NANOS;
   }
 
   private void resume(Piece piece, Plan plan) {
