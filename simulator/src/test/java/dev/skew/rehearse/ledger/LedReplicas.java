@@ -48,9 +48,14 @@ abstract class LedReplicas implements Replicas {
   /** Whether a server gets its data from another. */
   abstract boolean follows(NodeId server, NodeId source);
 
-  /** Whether a server applies its source's writes on top of writes that the source lacks. */
+  /** Whether a server applies another's writes on top of writes that the other one lacked. */
   boolean isMixing(NodeId server) {
     return false;
+  }
+
+  /** The rows that another server had when it committed what this one has just applied. */
+  Optional<Map<String, String>> rowsOfAuthor(NodeId server) {
+    return Optional.empty();
   }
 
   @Override
@@ -74,7 +79,8 @@ abstract class LedReplicas implements Replicas {
         server.takesWrites(),
         isAstray(server),
         isLagging(server),
-        isMixing(server.id()));
+        isMixing(server.id()),
+        rowsOfAuthor(server.id()).map(numbers::get));
   }
 
   private boolean isLagging(Server server) {

@@ -113,7 +113,10 @@ final class NaiveKey {
     copies = replicas.copiesOf(name);
     for (Replicas.Table table : replicas.tables()) {
       if (table.isMixed() && !valuesIn(table, before).equals(valuesIn(table, copies))) {
-        writes.values().forEach(write -> write.holders.remove(table.place()));
+        // A value from a server that had the write has rightly replaced it.
+        writes.values().stream()
+            .filter(write -> table.authorContents().filter(write.tables::contains).isEmpty())
+            .forEach(write -> write.holders.remove(table.place()));
       }
     }
     if (hasNewLeader) {

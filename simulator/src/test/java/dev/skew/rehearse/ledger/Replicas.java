@@ -25,6 +25,8 @@ interface Replicas {
    * @param isAstray whether it neither is nor follows the leader that counts
    * @param isLagging whether the leader has had the same contents
    * @param isMixed whether its new values come from another history than its old ones
+   * @param authorContents the contents of the table on which its new values were first written, if
+   *     that is another one
    */
   record Table(
       String place,
@@ -32,7 +34,8 @@ interface Replicas {
       boolean takesWrites,
       boolean isAstray,
       boolean isLagging,
-      boolean isMixed) {
+      boolean isMixed,
+      Optional<Integer> authorContents) {
 
     /** The contents of a table without rows. An erased table has them too. */
     static final int EMPTY = 0;
