@@ -149,13 +149,15 @@ final class KeyAccount {
   }
 
   /** Takes back the losses that the values of the serving copies undo. */
-  List<LostWrite> restoreByValues(List<List<String>> copies, Optional<HistoryMark> leader) {
-    return keep(losses.restoreByValues(times.upTo(losses.lastLossNanos(), copies), leader));
+  List<LostWrite> restoreByValues(
+      long atNanos, List<List<String>> copies, Optional<HistoryMark> leader) {
+    return keep(
+        losses.restoreByValues(atNanos, times.upTo(losses.lastLossNanos(), copies), leader));
   }
 
   /** Takes back the losses of the writes that a new leader has in its history. */
-  List<LostWrite> restoreByLeader(List<String> copy, HistoryMark leader) {
-    return keep(losses.restoreByLeader(times.of(copy), leader));
+  List<LostWrite> restoreByLeader(long atNanos, List<String> copy, HistoryMark leader) {
+    return keep(losses.restoreByLeader(atNanos, times.of(copy), leader));
   }
 
   private List<LostWrite> keep(List<LostWrite> restored) {

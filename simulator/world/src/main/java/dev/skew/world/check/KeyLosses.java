@@ -65,10 +65,27 @@ final class KeyLosses {
     }
   }
 
+  /**
+   * The latest return of a lost write.
+   *
+   * @param valueNanos when the value with which it came back had taken effect
+   */
+  private record Return(Loss loss, long atNanos, long valueNanos) {
+
+    /** Whether a leader can have stored a value with this return or since. */
+    boolean explains(long nanos) {
+      return nanos == valueNanos || nanos > atNanos;
+    }
+
+    Return alsoIn(HistoryMark history) {
+      return new Return(loss.alsoIn(history), atNanos, valueNanos);
+    }
+  }
+
   private final WriteSequence<Loss> lost = new WriteSequence<>(Loss::write);
 
   /** The writes that are back on the leader. The next leader can lack them again. */
-  private final IdentityHashMap<AcknowledgedWrite, Loss> returned = new IdentityHashMap<>(0);
+  private final IdentityHashMap<AcknowledgedWrite, Return> returned = new IdentityHashMap<>(0);
 
   /** The times of values that are known to undo no loss, so that they are not compared again. */
   private List<Long> comparedNanos = List.of();
@@ -99,11 +116,11 @@ final class KeyLosses {
   void add(List<LostWrite> losses, Function<AcknowledgedWrite, List<Holder>> holders) {
     List<Loss> added = new ArrayList<>();
     for (LostWrite loss : losses) {
-      Loss earlier = returned.remove(loss.write());
+      Return earlier = returned.remove(loss.write());
       added.add(
           earlier == null
               ? new Loss(loss, loss.atNanos(), holders.apply(loss.write()))
-              : new Loss(loss, earlier.firstNanos, earlier.holders));
+              : new Loss(loss, earlier.loss.firstNanos, earlier.loss.holders));
       lastLossNanos = loss.atNanos();
       longestDelayNanos =
           Math.max(longestDelayNanos, loss.atNanos() - loss.write().acknowledgedNanos());
@@ -120,11 +137,12 @@ final class KeyLosses {
    * @param valueNanos the times at which these values took effect
    * @param leader the history of the server that has them; empty in a store without a leader
    */
-  List<LostWrite> restoreByValues(List<Long> valueNanos, Optional<HistoryMark> leader) {
+  List<LostWrite> restoreByValues(
+      long atNanos, List<Long> valueNanos, Optional<HistoryMark> leader) {
     List<LostWrite> restored = new ArrayList<>();
     for (long nanos : valueNanos) {
       if (!comparedNanos.contains(nanos)) {
-        restored.addAll(restoreByValue(nanos, leader));
+        restored.addAll(restoreByValue(atNanos, nanos, leader));
       }
     }
     comparedNanos = valueNanos;
@@ -132,7 +150,8 @@ final class KeyLosses {
   }
 
   /** The value of a lost write also brings back the writes that it had replaced. */
-  private List<LostWrite> restoreByValue(long valueNanos, Optional<HistoryMark> leader) {
+  private List<LostWrite> restoreByValue(
+      long atNanos, long valueNanos, Optional<HistoryMark> leader) {
     List<Loss> undone = undoneBy(valueNanos);
     if (undone.isEmpty()) {
       return List.of();
@@ -148,6 +167,8 @@ final class KeyLosses {
         each ->
             each.isUndoneBy(valueNanos)
                 || origins.stream().anyMatch(origin -> each.isKeptBy(origin, valueNanos)),
+        atNanos,
+        valueNanos,
         leader);
   }
 
@@ -158,14 +179,19 @@ final class KeyLosses {
   }
 
   /** Takes back the losses of the writes that a new leader has in its history. */
-  List<LostWrite> restoreByLeader(long valueNanos, HistoryMark leader) {
-    return restore(each -> each.isKeptBy(leader, valueNanos), Optional.of(leader));
+  List<LostWrite> restoreByLeader(long atNanos, long valueNanos, HistoryMark leader) {
+    return restore(
+        each -> each.isKeptBy(leader, valueNanos), atNanos, valueNanos, Optional.of(leader));
   }
 
-  private List<LostWrite> restore(Predicate<Loss> isBack, Optional<HistoryMark> leader) {
+  private List<LostWrite> restore(
+      Predicate<Loss> isBack, long atNanos, long valueNanos, Optional<HistoryMark> leader) {
     List<Loss> restored = lost.remove(isBack);
-    leader.ifPresent(
-        history -> restored.forEach(each -> returned.put(each.write(), each.alsoIn(history))));
+    if (leader.isPresent()) {
+      for (Loss each : restored) {
+        returned.put(each.write(), new Return(each.alsoIn(leader.get()), atNanos, valueNanos));
+      }
+    }
     return restored.stream().map(Loss::lost).toList();
   }
 
@@ -175,23 +201,27 @@ final class KeyLosses {
 
   /** Whether a write had returned with one leader, and a new leader has never had it. */
   boolean isGoneAgain(AcknowledgedWrite write, HistoryMark leader) {
-    Loss loss = returned.get(write);
-    return loss != null && !loss.isIn(leader);
+    Return back = returned.get(write);
+    return back != null && !back.loss.isIn(leader);
   }
 
   /**
    * Notes the returned writes that a new leader shows in its value, or has in its history. A mixed
-   * history counts unless the value is lost itself, and therefore stems from another branch.
+   * history counts only if the value has come back too, or was written after the return and is not
+   * lost. Any other value stems from a branch that lacked the write.
    */
   void confirmReturns(long valueNanos, HistoryMark leader) {
-    boolean isForeign = !undoneBy(valueNanos).isEmpty();
+    boolean isLost = !undoneBy(valueNanos).isEmpty();
+    boolean isBack = returned.values().stream().anyMatch(each -> each.loss.isUndoneBy(valueNanos));
     returned.replaceAll(
-        (write, loss) ->
-            loss.isUndoneBy(valueNanos)
-                    || loss.isIn(leader)
-                    || (!isForeign && loss.precedes(leader))
-                ? loss.alsoIn(leader)
-                : loss);
+        (write, back) -> {
+          boolean isHeir = !isLost && (isBack || back.explains(valueNanos));
+          boolean isKept =
+              back.loss.isUndoneBy(valueNanos)
+                  || back.loss.isIn(leader)
+                  || (isHeir && back.loss.precedes(leader));
+          return isKept ? back.alsoIn(leader) : back;
+        });
   }
 
   /** Forgets the returned writes that the ledger no longer retains. */

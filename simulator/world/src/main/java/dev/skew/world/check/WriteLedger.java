@@ -142,8 +142,10 @@ public final class WriteLedger {
       if (account.hasLosses() || account.hasReturnedWrites()) {
         List<String> copy = leadersFinalCopy(account.writes.key);
         lose(account, account.removeGoneAgain(copy, leader), atNanos, cause);
-        account.restoreByValues(List.of(copy), Optional.of(leader)).forEach(this::onRestored);
-        account.restoreByLeader(copy, leader).forEach(this::onRestored);
+        account
+            .restoreByValues(atNanos, List.of(copy), Optional.of(leader))
+            .forEach(this::onRestored);
+        account.restoreByLeader(atNanos, copy, leader).forEach(this::onRestored);
       }
     }
     review(atNanos, cause);
@@ -297,7 +299,7 @@ public final class WriteLedger {
       return;
     }
     if (account.hasLosses() && !copies.awaitsLeader()) {
-      account.restoreByValues(serving, copies.leaderHistory()).forEach(this::onRestored);
+      account.restoreByValues(atNanos, serving, copies.leaderHistory()).forEach(this::onRestored);
     }
     if (isCoveredByAny(account, serving)) {
       noticeForgottenValues(account, serving);
