@@ -114,6 +114,6 @@ public final class Guardians {
   }
 
   static String noBehavior() {
-    throw new AssertionError("a method that returns no behavior must not be called");
+    return "no behavior";
   }
 }

@@ -77,6 +77,12 @@ public final class JdkCalls implements Function<String, Callable<Object>> {
       case "random math" -> Math::random;
       case "random uuid" -> UUID::randomUUID;
       case "random seeded" -> () -> new Random(7).nextLong();
+      case "random scala" -> scala.util.Random$.MODULE$::nextLong;
+      case "random scala-seeded" ->
+          () -> {
+            scala.util.Random$.MODULE$.setSeed(7);
+            return scala.util.Random$.MODULE$.nextLong();
+          };
       default -> JdkCalls::shuffled;
     };
   }
@@ -104,12 +110,15 @@ public final class JdkCalls implements Function<String, Callable<Object>> {
       case "state static" -> () -> ++counter;
       case "state thread-local" -> () -> LOCAL.get().add("") ? LOCAL.get().size() : 0;
       case "state environment" -> () -> String.valueOf(System.getenv("PATH"));
-      case "state future" ->
-          () -> CompletableFuture.supplyAsync(Thread::currentThread).thenApplyAsync(one -> one);
+      case "state future" -> JdkCalls::threadOfAFuture;
       case "state timeout" -> () -> new CompletableFuture<>().orTimeout(5, TimeUnit.NANOSECONDS);
       case "state done" -> CompletableFuture.completedFuture("done")::join;
       default -> throw new IllegalArgumentException(name);
     };
+  }
+
+  private static CompletableFuture<Thread> threadOfAFuture() {
+    return CompletableFuture.supplyAsync(Thread::currentThread).thenApplyAsync(one -> one);
   }
 
   /** A refused call is never made, so its arguments are unusable. */

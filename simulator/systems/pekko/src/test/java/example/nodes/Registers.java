@@ -67,6 +67,11 @@ public final class Registers implements WorkloadAdapter<Void> {
     }
 
     @Override
+    public String journalPluginId() {
+      return "jdbc-journal";
+    }
+
+    @Override
     public String emptyState() {
       return "";
     }

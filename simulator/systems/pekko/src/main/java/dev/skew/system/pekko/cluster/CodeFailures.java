@@ -39,6 +39,7 @@ final class CodeFailures {
         Arrays.stream(failure.getStackTrace())
             .dropWhile(CodeFailures::isOfSkew)
             .takeWhile(frame -> !isOfSkew(frame))
+            .filter(frame -> !frame.getClassName().contains(".reflect."))
             .toList();
     int toApplication = (int) frames.stream().takeWhile(frame -> !isOfApplication(frame)).count();
     int shown = toApplication < frames.size() ? toApplication + FRAMES_OF_CALLERS : MAX_FRAMES;

@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -114,7 +115,7 @@ final class NodeObservation implements Facts {
   }
 
   int actorCount() {
-    return actors.values().stream().mapToInt(SortedSet::size).sum();
+    return actors.values().stream().mapToInt(Set::size).sum();
   }
 
   NodeState state() {

@@ -13,7 +13,6 @@ import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
-import org.jspecify.annotations.Nullable;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.CollectionConverters;
 import scala.util.Try;
@@ -77,30 +76,20 @@ public final class DatabaseJournal extends AsyncWriteJournal {
   }
 
   @Override
-  public Future<@Nullable Void> doAsyncDeleteMessagesTo(String persistenceId, long to) {
-    return storage.<@Nullable Void>request(
-        () -> {
-          log(persistenceId).entries().headMap(to, true).clear();
-          return null;
-        });
+  public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long to) {
+    return storage.perform(() -> log(persistenceId).entries().headMap(to, true).clear());
   }
 
   @Override
-  public Future<@Nullable Void> doAsyncReplayMessages(
+  public Future<Void> doAsyncReplayMessages(
       String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
-    return storage.<@Nullable Void>request(
-        () -> {
-          log(persistenceId)
-              .entries()
-              .tailMap(from, true)
-              .headMap(Math.max(from, to), to >= from)
-              .values()
-              .stream()
-              .limit(max)
-              .forEach(
-                  entry -> replay.accept((PersistentRepr) storage.deserialize(entry.payload())));
-          return null;
-        });
+    return storage.perform(
+        () ->
+            log(persistenceId).entries().tailMap(from).entrySet().stream()
+                .takeWhile(stored -> stored.getKey() <= to)
+                .limit(max)
+                .map(stored -> (PersistentRepr) storage.deserialize(stored.getValue().payload()))
+                .forEach(replay));
   }
 
   @Override

@@ -139,23 +139,24 @@ final class NodeConfig {
     if (!config.hasPath(JOURNAL)) {
       return config;
     }
-    Map<String, Object> plugins = new LinkedHashMap<>();
+    Config replaced = config;
     String journal = config.getString(JOURNAL);
-    if (journal.startsWith("pekko.persistence.cassandra")) {
-      plugins.put(JOURNAL, "skew.overwriting-journal");
-    } else if (usesDatabase(journal)) {
-      plugins.put(JOURNAL, "skew.journal");
+    if (usesDatabase(journal)) {
+      boolean overwrites = journal.startsWith("pekko.persistence.cassandra");
+      replaced = standIn(replaced, journal, overwrites ? "overwriting-journal" : "journal");
     }
     String snapshots = config.getString(SNAPSHOTS);
-    if (snapshots.equals("pekko.persistence.snapshot-store.local")) {
-      plugins.put(SNAPSHOTS, "skew.local-snapshot-store");
-    } else if (usesDatabase(snapshots) && !snapshots.endsWith("no-snapshot-store")) {
-      plugins.put(SNAPSHOTS, "skew.snapshot-store");
+    if (usesDatabase(snapshots) && !snapshots.endsWith("no-snapshot-store")) {
+      boolean isLocal = snapshots.equals("pekko.persistence.snapshot-store.local");
+      replaced = standIn(replaced, snapshots, isLocal ? "local-snapshot-store" : "snapshot-store");
     }
-    if (usesDatabase(config.getString(STATES))) {
-      plugins.put(STATES, "skew.state-store");
-    }
-    return with(config, plugins);
+    String states = config.getString(STATES);
+    return usesDatabase(states) ? standIn(replaced, states, "state-store") : replaced;
+  }
+
+  /** The plugin keeps its ID and its other settings, such as its event adapters. */
+  private static Config standIn(Config config, String plugin, String standIn) {
+    return config.getConfig("skew." + standIn).atPath(plugin).withFallback(config);
   }
 
   private static boolean usesDatabase(String plugin) {

@@ -3,6 +3,7 @@ package dev.skew.system.pekko.node;
 import com.typesafe.config.Config;
 import dev.skew.system.pekko.process.Hazard;
 import dev.skew.system.pekko.process.SimulatedProcess;
+import dev.skew.system.pekko.standin.RefusedCalls;
 import java.util.List;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.ExecutorService;
@@ -46,11 +47,12 @@ public final class PekkoCalls {
 
   /** Any other Await gets to its latch only if the future is not complete. */
   public static void acquireSharedInterruptibly(CompletionLatch<?> latch, int unused) {
-    throw SimulatedProcess.current().stop(Hazard.BLOCKING.at("Await"));
+    RefusedCalls.refuse(Hazard.BLOCKING, "Await");
   }
 
   public static boolean tryAcquireSharedNanos(CompletionLatch<?> latch, int unused, long nanos) {
-    throw SimulatedProcess.current().stop(Hazard.BLOCKING.at("Await"));
+    acquireSharedInterruptibly(latch, unused);
+    return false;
   }
 
   public static Config defaultReference() {

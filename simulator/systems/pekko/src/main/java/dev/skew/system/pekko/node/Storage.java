@@ -8,7 +8,6 @@ import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.serialization.Serializer;
 import org.apache.pekko.serialization.Serializers;
-import org.jspecify.annotations.Nullable;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
 import scala.util.Try;
@@ -31,7 +30,7 @@ final class Storage {
    * Runs a request halfway through its round trip, so a process can end after a write has taken
    * effect and before it learns that.
    */
-  <T extends @Nullable Object> Future<T> request(Supplier<T> work) {
+  <T> Future<T> request(Supplier<T> work) {
     Promise<T> answer = Promise.apply();
     lastArrivalNanos = Math.max(lastArrivalNanos, process.monotonicNanos() + oneWayNanos());
     process.scheduleAt(
@@ -41,6 +40,16 @@ final class Storage {
           process.scheduleAfter(oneWayNanos(), () -> answer.complete(result));
         });
     return answer.future();
+  }
+
+  /** A request without a result. */
+  @SuppressWarnings("NullAway") // Pekko's plugins complete such a future with null
+  Future<Void> perform(Runnable work) {
+    return request(
+        () -> {
+          work.run();
+          return null;
+        });
   }
 
   /** Between a quarter and three quarters of the mean round trip. */

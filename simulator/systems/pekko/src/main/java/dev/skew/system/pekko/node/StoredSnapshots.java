@@ -10,7 +10,6 @@ import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
-import org.jspecify.annotations.Nullable;
 import scala.concurrent.Future;
 
 /** A snapshot store in the shared database, or on the machine's own disk. */
@@ -40,33 +39,25 @@ public final class StoredSnapshots extends SnapshotStore {
   }
 
   @Override
-  public Future<@Nullable Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
+  public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
     Entry entry = new Entry(storage.serialize(snapshot), metadata.timestamp());
-    return change(() -> log(metadata.persistenceId()).put(metadata.sequenceNr(), entry));
+    return storage.perform(() -> log(metadata.persistenceId()).put(metadata.sequenceNr(), entry));
   }
 
   @Override
-  public Future<@Nullable Void> doDeleteAsync(SnapshotMetadata metadata) {
-    return change(() -> log(metadata.persistenceId()).entries().remove(metadata.sequenceNr()));
+  public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
+    return storage.perform(
+        () -> log(metadata.persistenceId()).entries().remove(metadata.sequenceNr()));
   }
 
   @Override
-  public Future<@Nullable Void> doDeleteAsync(
-      String persistenceId, SnapshotSelectionCriteria criteria) {
-    return change(
+  public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
+    return storage.perform(
         () ->
             log(persistenceId)
                 .entries()
                 .entrySet()
                 .removeIf(stored -> criteria.matches(metadataOf(persistenceId, stored))));
-  }
-
-  private Future<@Nullable Void> change(Runnable work) {
-    return storage.<@Nullable Void>request(
-        () -> {
-          work.run();
-          return null;
-        });
   }
 
   private static SnapshotMetadata metadataOf(String persistenceId, Map.Entry<Long, Entry> stored) {

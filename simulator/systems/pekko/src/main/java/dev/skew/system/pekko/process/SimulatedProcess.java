@@ -5,7 +5,7 @@ import dev.skew.kernel.Seed;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +30,15 @@ public final class SimulatedProcess implements Executor {
   private final RandomSource taskOrder;
   private final Timers timers = new Timers();
   private final List<Runnable> ready = new ArrayList<>();
-  private final Map<Object, Object> counters = new IdentityHashMap<>(); // never iterated
-  private Map<Object, @Nullable Object> threadLocals = new IdentityHashMap<>(); // never iterated
+  private final IdentityHashMap<Object, Object> ownCopies =
+      new IdentityHashMap<>(); // never iterated
+  private IdentityHashMap<Object, @Nullable Object> threadLocals =
+      new IdentityHashMap<>(); // never iterated
 
   /** The index in {@link #ready} of the first task that the running task has caused. */
   private int firstCaused;
 
+  private int tasks;
   private int clockReads;
   private long wakeNanos = Long.MAX_VALUE;
   private boolean hasExited;
@@ -83,6 +86,7 @@ public final class SimulatedProcess implements Executor {
     SimulatedProcess outer = swap(this);
     thread.setContextClassLoader(loader);
     owner = thread;
+    tasks = 0;
     clockReads = 0;
     try {
       throwIfFailed();
@@ -111,10 +115,7 @@ public final class SimulatedProcess implements Executor {
   }
 
   private void runReadyTasks() {
-    for (int count = 0; !ready.isEmpty() && !hasExited; count++) {
-      if (count == MAX_TASKS_PER_STEP) {
-        throw stop(Hazard.BUSY_LOOP.at("%,d tasks in a row".formatted(count)));
-      }
+    while (!ready.isEmpty() && !hasExited) {
       int last = ready.size() - 1;
       int chosen = last == 0 ? 0 : taskOrder.nextInt(ready.size());
       Runnable task = ready.set(chosen, ready.get(last));
@@ -124,6 +125,9 @@ public final class SimulatedProcess implements Executor {
   }
 
   private void run(Runnable task) {
+    if (++tasks > MAX_TASKS_PER_STEP) {
+      throw stop(Hazard.BUSY_LOOP.at(String.format(Locale.ROOT, "%,d tasks in a row", tasks - 1)));
+    }
     firstCaused = ready.size();
     try {
       task.run();
@@ -135,10 +139,17 @@ public final class SimulatedProcess implements Executor {
               "cannot load its code: " + e,
               "Put the application and all its libraries on the class path.",
               e));
-    } catch (RuntimeException | StackOverflowError e) {
-      host.log(new LogRecord(LogRecord.Level.ERROR, Thread.class.getName(), "Uncaught " + e));
+    } catch (RuntimeException e) {
+      logUncaught(e);
+    } catch (StackOverflowError e) {
+      logUncaught(e);
+      exit(); // as Pekko ends its JVM at a fatal error
     }
     throwIfFailed();
+  }
+
+  private void logUncaught(Throwable thrown) {
+    host.log(new LogRecord(LogRecord.Level.ERROR, Thread.class.getName(), "Uncaught " + thrown));
   }
 
   private void requestNextStep() {
@@ -157,7 +168,7 @@ public final class SimulatedProcess implements Executor {
    */
   public boolean runUntil(BooleanSupplier condition) {
     int ownFirstCaused = firstCaused;
-    Map<Object, @Nullable Object> ownLocals = threadLocals;
+    IdentityHashMap<Object, @Nullable Object> ownLocals = threadLocals;
     threadLocals = new IdentityHashMap<>(); // the tasks would run on other threads
     try {
       while (!condition.getAsBoolean() && !ready.isEmpty()) {
@@ -246,12 +257,12 @@ public final class SimulatedProcess implements Executor {
   }
 
   /** The values of the thread-local variables, by variable. */
-  public Map<Object, @Nullable Object> threadLocals() {
+  public IdentityHashMap<Object, @Nullable Object> threadLocals() {
     return threadLocals;
   }
 
-  /** The process's own copies of Pekko's static counters, by original. */
-  public Map<Object, Object> counters() {
-    return counters;
+  /** The process's own copies of counters and generators that all nodes share, by original. */
+  public IdentityHashMap<Object, Object> ownCopies() {
+    return ownCopies;
   }
 }

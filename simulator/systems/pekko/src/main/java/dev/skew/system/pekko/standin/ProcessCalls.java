@@ -61,14 +61,14 @@ public final class ProcessCalls {
   public static AtomicInteger ownCopy(AtomicInteger counter) {
     return (AtomicInteger)
         SimulatedProcess.current()
-            .counters()
+            .ownCopies()
             .computeIfAbsent(counter, key -> new AtomicInteger(counter.get()));
   }
 
   public static AtomicLong ownCopy(AtomicLong counter) {
     return (AtomicLong)
         SimulatedProcess.current()
-            .counters()
+            .ownCopies()
             .computeIfAbsent(counter, key -> new AtomicLong(counter.get()));
   }
 }

@@ -12,16 +12,21 @@ public class ProcessRandom extends Random {
   private static final long serialVersionUID = 1L;
   private static final ProcessRandom SHARED = new ProcessRandom();
 
-  private boolean isSeeded;
+  private final boolean hasOwnState;
+
+  /** False while the constructor of {@link Random} sets its first seed. */
+  private final boolean isConstructed;
 
   public ProcessRandom() {
     super(0);
-    isSeeded = false;
+    this.hasOwnState = false;
+    this.isConstructed = true;
   }
 
   public ProcessRandom(long seed) {
     super(seed);
-    isSeeded = true;
+    this.hasOwnState = true;
+    this.isConstructed = true;
   }
 
   /** In place of {@code ThreadLocalRandom.current()}. */
@@ -29,22 +34,36 @@ public class ProcessRandom extends Random {
     return SHARED;
   }
 
+  /** A seed for a shared instance, such as Scala's, applies only to the process that sets it. */
   @Override
   public synchronized void setSeed(long seed) {
-    super.setSeed(seed);
-    isSeeded = true;
+    if (hasOwnState || !isConstructed) {
+      super.setSeed(seed);
+    } else {
+      SimulatedProcess.current().ownCopies().put(this, new ProcessRandom(seed));
+    }
   }
 
   @Override
   protected int next(int bits) {
-    return isSeeded
-        ? super.next(bits)
-        : (int) (SimulatedProcess.current().random().nextLong() >>> (Long.SIZE - bits));
+    if (hasOwnState) {
+      return super.next(bits);
+    }
+    SimulatedProcess process = SimulatedProcess.current();
+    return process.ownCopies().get(this) instanceof ProcessRandom seeded
+        ? seeded.next(bits)
+        : (int) (process.random().nextLong() >>> (Long.SIZE - bits));
   }
 
   /** {@link Random} keeps a second value for the next call, which another run could take. */
   @Override
   public synchronized double nextGaussian() {
-    return isSeeded ? super.nextGaussian() : SimulatedProcess.current().random().nextGaussian();
+    if (hasOwnState) {
+      return super.nextGaussian();
+    }
+    SimulatedProcess process = SimulatedProcess.current();
+    return process.ownCopies().get(this) instanceof ProcessRandom seeded
+        ? seeded.nextGaussian()
+        : process.random().nextGaussian();
   }
 }

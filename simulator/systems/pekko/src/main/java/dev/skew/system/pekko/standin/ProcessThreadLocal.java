@@ -1,7 +1,7 @@
 package dev.skew.system.pekko.standin;
 
 import dev.skew.system.pekko.process.SimulatedProcess;
-import java.util.Map;
+import java.util.IdentityHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +26,7 @@ public class ProcessThreadLocal<T extends @Nullable Object> extends InheritableT
   @Override
   @SuppressWarnings({"unchecked", "NullAway"}) // only set() stores a value under this key
   public T get() {
-    Map<Object, @Nullable Object> values = SimulatedProcess.current().threadLocals();
+    IdentityHashMap<Object, @Nullable Object> values = SimulatedProcess.current().threadLocals();
     T value = (T) values.get(this);
     if (value == null && !values.containsKey(this)) {
       value = initialValue();

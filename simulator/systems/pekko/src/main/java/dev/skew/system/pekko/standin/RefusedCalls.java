@@ -12,6 +12,7 @@ public final class RefusedCalls {
 
   private RefusedCalls() {}
 
+  @SuppressWarnings("DoNotCallSuggester") // rewritten code calls it in order to fail
   public static void refuse(Hazard hazard, String call) {
     throw SimulatedProcess.current().stop(hazard.at(call));
   }

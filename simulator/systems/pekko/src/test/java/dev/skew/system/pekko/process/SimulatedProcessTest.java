@@ -83,6 +83,27 @@ class SimulatedProcessTest {
     assertThatThrownBy(() -> step(this::spin)).hasMessageContaining("2,000,000 tasks in a row");
   }
 
+  @Test
+  void suchATaskAlsoEndsAWait() {
+    Runnable waiting =
+        () -> {
+          spin();
+          process.runUntil(() -> false);
+        };
+
+    assertThatThrownBy(() -> step(waiting)).hasMessageContaining("2,000,000 tasks in a row");
+  }
+
+  @Test
+  void aStackOverflowEndsTheProcess() {
+    step(
+        () -> {
+          throw new StackOverflowError();
+        });
+
+    assertThat(process.hasExited()).isTrue();
+  }
+
   private void spin() {
     process.execute(this::spin);
   }

@@ -19,7 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NodeCodeTest {
 
-  @TempDir Path directory;
+  private final Path directory;
+
+  NodeCodeTest(@TempDir Path directory) {
+    this.directory = directory;
+  }
 
   @Test
   void nodesLoadTheirOwnCopyOfPekko() throws ClassNotFoundException {

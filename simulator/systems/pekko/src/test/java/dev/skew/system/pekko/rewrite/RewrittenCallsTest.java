@@ -63,6 +63,14 @@ class RewrittenCallsTest {
     assertThat(call(1, "random seeded")).isEqualTo(new Random(7).nextLong());
   }
 
+  @Test
+  void aSeedForScalasGeneratorReachesNoOtherProcess() {
+    Object before = call(1, "random scala");
+
+    assertThat(call(1, "random scala-seeded")).isEqualTo(new Random(7).nextLong());
+    assertThat(call(1, "random scala")).isEqualTo(before);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "hash-set, '[0, 1, 2, 3, 4, 5, 6, 7]'",
