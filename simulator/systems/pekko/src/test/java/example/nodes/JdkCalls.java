@@ -117,7 +117,7 @@ public final class JdkCalls implements Function<String, Callable<Object>> {
     };
   }
 
-  private static CompletableFuture<Thread> threadOfAFuture() {
+  private static Object threadOfAFuture() {
     return CompletableFuture.supplyAsync(Thread::currentThread).thenApplyAsync(one -> one);
   }
 
