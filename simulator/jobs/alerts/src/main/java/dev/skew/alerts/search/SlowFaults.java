@@ -20,9 +20,11 @@ import java.util.stream.Stream;
  * as a failover, and all end in time for another, so that the checkers can read the data.
  *
  * @param families the kinds of fault, by family
+ * @param firstServer the name of the system's first node
  * @param seconds the length of a run
  */
-record SlowFaults(List<List<FaultKind>> families, ReactionTimes times, int seconds)
+record SlowFaults(
+    List<List<FaultKind>> families, ReactionTimes times, String firstServer, int seconds)
     implements ScheduleGenerator {
 
   private static final int MAX_FAULTS = 3;
@@ -40,10 +42,14 @@ record SlowFaults(List<List<FaultKind>> families, ReactionTimes times, int secon
     List<List<FaultKind>> families = Swarms.byFamily(StandingFaults.passing(kinds));
     return SystemSchema.all().stream()
         .filter(system -> !scenario.topology().withRole(system.name()).isEmpty())
-        .flatMap(system -> system.reactionTimes().stream())
-        .max(Comparator.comparing(ReactionTimes::failover))
-        .filter(times -> !families.isEmpty())
-        .map(times -> new SlowFaults(families, times, seconds));
+        .flatMap(
+            system -> {
+              String first = scenario.topology().withRole(system.name()).get(0).id().name();
+              return system.reactionTimes().stream()
+                  .map(times -> new SlowFaults(families, times, first, seconds));
+            })
+        .max(Comparator.comparing(each -> each.times().failover()))
+        .filter(any -> !families.isEmpty());
   }
 
   /** A result without findings says little if no fault has outlasted a failover. */
@@ -61,8 +67,13 @@ record SlowFaults(List<List<FaultKind>> families, ReactionTimes times, int secon
   public List<List<ScheduledFault>> openings() {
     return FAILURES.stream()
         .flatMap(family -> families.stream().filter(kinds -> kinds.get(0).family() == family))
-        .map(kinds -> List.of(fault(kinds.get(0), 0, 0, firstSecond(), seconds)))
+        .map(kinds -> List.of(opening(kinds.get(0))))
         .toList();
+  }
+
+  private ScheduledFault opening(FaultKind kind) {
+    int target = Math.max(0, kind.targets().indexOf(firstServer));
+    return fault(kind, 0, target, firstSecond(), seconds);
   }
 
   @Override
