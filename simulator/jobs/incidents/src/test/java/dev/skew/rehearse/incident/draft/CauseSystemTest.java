@@ -47,11 +47,16 @@ class CauseSystemTest {
   void theWholeCatalogIsOffered() throws Exception {
     // These only hide a series, or differ from an offered one in their status or their size.
     String omitted = ".*-(vanished|metrics-missing|\\d{3}|once|one-error)|uplink";
+    // A draft has no Pekko nodes, so their faults need a scenario of the team.
+    String ofOwnCode = "pekko-.*";
 
     assertThat(incident("30%", "6m").causes())
         .extracting(Draft.Proposal::name)
         .doesNotHaveDuplicates()
-        .containsAll(Causes.kinds().stream().filter(kind -> !kind.matches(omitted)).toList());
+        .containsAll(
+            Causes.kinds().stream()
+                .filter(kind -> !kind.matches(omitted + "|" + ofOwnCode))
+                .toList());
   }
 
   @ParameterizedTest
