@@ -6,8 +6,8 @@ import dev.skew.system.pekko.process.NodeCodeException;
 import dev.skew.system.pekko.rewrite.NodeCode;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tells a user where the code of a node has done something that cannot be simulated. */
 final class CodeFailures {
@@ -24,7 +24,8 @@ final class CodeFailures {
    */
   static OwnCodeException describe(String subject, long atNanos, NodeCodeException failure) {
     String stack =
-        framesOf(Objects.requireNonNullElse(failure.getCause(), failure)).stream()
+        Stream.ofNullable(failure.getCause())
+            .flatMap(cause -> framesOf(cause).stream())
             .map(frame -> "    at " + withoutLoader(frame) + "\n")
             .collect(Collectors.joining());
     return new OwnCodeException(

@@ -27,8 +27,8 @@ public enum Hazard {
     this.remedy = remedy;
   }
 
-  /** A failure with the stack of the calling thread. */
+  /** A failure whose cause has the stack of the calling thread. */
   public NodeCodeException at(String call) {
-    return new NodeCodeException(what + " (" + call + ")", remedy);
+    return new NodeCodeException(what + " (" + call + ")", remedy, new Exception(call));
   }
 }
