@@ -91,12 +91,19 @@ final class ClusterTests {
   private static SearchResult search(SearchRequest request, Workers workers) {
     SimulationRunner runner =
         (run, listener) -> withSeed(run.seed(), () -> new Simulation().run(run, listener));
+    SearchProgress progress = new SearchProgress(request.runs(), System.err::println);
     try {
-      return Search.run(
-          request,
-          runner,
-          workers,
-          partial -> partial.findings().stream().noneMatch(Finding::isMinimal));
+      SearchResult result =
+          Search.run(
+              request,
+              runner,
+              workers,
+              partial -> {
+                progress.report(partial);
+                return partial.findings().stream().noneMatch(Finding::isMinimal);
+              });
+      progress.report(result);
+      return result;
     } catch (BadFileException | BadInputException e) {
       throw new SimulationFailure(
           "The search stopped: " + e.getMessage(), request.seed(), /* recording= */ null, e);

@@ -1,5 +1,6 @@
 package dev.skew.clustertest;
 
+import dev.skew.rehearse.scenario.Invariant;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.TimelineEntry;
@@ -16,17 +17,37 @@ record FailureText(TestRun run) {
   private static final int MAX_ERRORS = 3;
   private static final int MAX_DETAIL_LINES = 6;
 
+  private static final String AFTER_PAUSE =
+      """
+
+      Pekko itself cannot prevent this: a node that resumes from a long pause runs its singletons
+      and entities until it learns that it was removed. If your application copes with that, add
+      withoutFaults("pause"), or tolerating("one-singleton").tolerating("one-entity").
+      """;
+
   String text() {
     Report report = run.report();
     boolean isUndecided =
         run.scriptFailure().isEmpty() && report.verdict() == Report.Verdict.UNDECIDED;
-    return "Seed %d %s\n%s\nLast events:\n%s%s"
+    return "Seed %d %s\n%s%s\nLast events:\n%s%s"
         .formatted(
             report.seed(),
             isUndecided ? "is undecided:" : "failed:",
             String.join("\n", reasons()).indent(2),
+            isAfterPause() ? AFTER_PAUSE : "",
             lastEvents().indent(2),
             firstErrors());
+  }
+
+  /** Whether the run has stopped because a process that resumed has an actor of another node. */
+  private boolean isAfterPause() {
+    List<String> ofDuplicates =
+        List.of(Invariant.ONE_SINGLETON.label(), Invariant.ONE_ENTITY.label());
+    return run.report().fatalViolations().stream()
+        .anyMatch(
+            each ->
+                ofDuplicates.contains(each.invariant())
+                    && run.resumeNanos().contains(each.atNanos()));
   }
 
   /** A message without a serializer, for example, shows only in the log. */
@@ -58,7 +79,8 @@ record FailureText(TestRun run) {
   }
 
   private static String describe(ExpectationResult expectation) {
-    return expectation.what() + ": " + expectation.detail();
+    String verdict = expectation.undecided() ? "cannot tell whether " : "not met: ";
+    return verdict + expectation.what() + ": " + expectation.detail();
   }
 
   private String lastEvents() {

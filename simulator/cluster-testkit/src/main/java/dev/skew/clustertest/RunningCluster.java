@@ -16,11 +16,19 @@ import dev.skew.system.pekko.process.NodeProgram.Answer;
 import dev.skew.system.pekko.settings.PekkoSettings;
 import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.Quantities;
+import dev.skew.world.node.MachineChanged;
+import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -39,6 +47,9 @@ public final class RunningCluster {
   private final Cluster cluster;
   private final PekkoDeployment deployment;
   private final List<PekkoEvent.Logged> logged = new ArrayList<>();
+  private final SortedSet<String> singletons = new TreeSet<>();
+  private final Set<NodeId> paused = new TreeSet<>();
+  private final List<Long> resumeNanos = new ArrayList<>();
   private boolean hasSentRequests;
 
   RunningCluster(Run run, Cluster cluster) {
@@ -46,6 +57,21 @@ public final class RunningCluster {
     this.cluster = cluster;
     this.deployment = cluster.find(PekkoDeployment.class).orElseThrow();
     cluster.trace().on(PekkoEvent.Logged.class, (atNanos, line) -> logged.add(line));
+    cluster
+        .trace()
+        .on(
+            PekkoEvent.SingletonChanged.class,
+            (atNanos, event) -> singletons.add(event.singleton()));
+    cluster.trace().on(MachineChanged.class, this::onMachineChanged);
+  }
+
+  private void onMachineChanged(long atNanos, MachineChanged changed) {
+    NodeHandle machine = Objects.requireNonNull(cluster.handle(changed.node()));
+    if (machine.isPaused()) {
+      paused.add(changed.node());
+    } else if (paused.remove(changed.node()) && machine.isUp()) {
+      resumeNanos.add(atNanos);
+    }
   }
 
   /** The virtual time since the machines were started. */
@@ -97,8 +123,16 @@ public final class RunningCluster {
     return running(name).state();
   }
 
-  /** The running nodes that have a singleton of this name. */
+  /**
+   * The running nodes that have a singleton of this name.
+   *
+   * @throws IllegalArgumentException if no such singleton has started in this run
+   */
   public List<String> hostsOf(String singleton) {
+    if (!singletons.contains(singleton)) {
+      throw new IllegalArgumentException(
+          "no singleton %s has started; the singletons are %s".formatted(singleton, singletons));
+    }
     return nodes().stream()
         .filter(node -> node.singletons().contains(singleton))
         .map(NodeState::name)
@@ -162,12 +196,21 @@ public final class RunningCluster {
         "the cluster did not form");
   }
 
-  /** The first line of each error that a node has logged. */
+  /** The first line of each distinct error, with the node that has logged it first. */
   List<String> errors() {
-    return logged.stream()
-        .filter(event -> event.line().level() == LogRecord.Level.ERROR)
-        .map(event -> event.node() + ": " + event.line().message().lines().findFirst().orElse(""))
+    Map<String, NodeId> firstNodes = new LinkedHashMap<>();
+    for (PekkoEvent.Logged event : logged) {
+      if (event.line().level() == LogRecord.Level.ERROR) {
+        firstNodes.putIfAbsent(event.line().message().lines().findFirst().orElse(""), event.node());
+      }
+    }
+    return firstNodes.entrySet().stream()
+        .map(each -> each.getValue() + ": " + each.getKey())
         .toList();
+  }
+
+  List<Long> resumeNanos() {
+    return List.copyOf(resumeNanos);
   }
 
   private static String textOf(LogRecord line) {

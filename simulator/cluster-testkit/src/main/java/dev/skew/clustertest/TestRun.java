@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * A run that has ended, with what its script did.
  *
  * @param errors what the nodes have logged at that level
+ * @param resumeNanos the times at which a paused process has resumed
  * @param hasRequests whether the script has sent reads or writes, which are no commands
  */
 record TestRun(
@@ -26,6 +27,7 @@ record TestRun(
     List<TimedCommand> commands,
     List<Checkpoint> checkpoints,
     List<String> errors,
+    List<Long> resumeNanos,
     boolean hasRequests,
     Optional<ScriptFailure> scriptFailure) {
 
@@ -48,6 +50,7 @@ record TestRun(
           run.commands(),
           observer.checkpoints,
           cluster.errors(),
+          cluster.resumeNanos(),
           cluster.hasSentRequests(),
           failure);
     }

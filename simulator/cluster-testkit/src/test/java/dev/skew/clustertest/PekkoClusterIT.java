@@ -82,11 +82,12 @@ class PekkoClusterIT {
           assertThat(cluster.nodes()).hasSize(2);
           cluster.runFor(ofSeconds(59));
           assertThat(cluster.hostsOf("ticker")).hasSize(1);
+          assertThrows(IllegalArgumentException.class, () -> cluster.hostsOf("tikcer"));
         };
 
     assertThat(failureOf(() -> TICKER.run(longPause)))
         .hasNoCause()
-        .hasMessageContaining("1:15.000  one-singleton is violated");
+        .hasMessageContainingAll("1:15.000  one-singleton is violated", "withoutFaults(\"pause\")");
   }
 
   @Test
@@ -164,7 +165,8 @@ class PekkoClusterIT {
     ClusterScript unreadable = cluster -> cluster.perform("chaos node pause --nodes pekko-0");
 
     assertThat(failureOf(() -> NOTES.withWorkload(2, 3).run(unreadable)))
-        .hasMessageContaining("is undecided");
+        .hasMessageContainingAll("is undecided", "cannot tell whether acknowledged-writes holds")
+        .hasMessageNotContaining("withoutFaults");
   }
 
   @Test
