@@ -56,13 +56,24 @@ final class LibraryRules {
         .check(classes);
   }
 
+  /** The testkit names the adapter as the bound of a type argument, which loads no class. */
   @ArchTest
   static void skewsOwnClassLoaderLoadsNothingOfANode(JavaClasses classes) {
+    String testkit = ROOT + ".clustertest.PekkoCluster";
     noClasses()
         .that()
         .resideOutsideOfPackages(INSIDE_NODES)
+        .and()
+        .doNotHaveFullyQualifiedName(testkit)
         .should()
         .dependOnClassesThat()
+        .resideInAnyPackage(INSIDE_NODES)
+        .check(classes);
+    noClasses()
+        .that()
+        .haveFullyQualifiedName(testkit)
+        .should()
+        .accessClassesThat()
         .resideInAnyPackage(INSIDE_NODES)
         .check(classes);
   }
