@@ -63,7 +63,7 @@ class FaultGrammarIT {
       value = {
         "chaos | 0 | chaos requires a command; expected one of network, node, host, firewall, qdisc, unit, escalate, damage, time, scrape,"
             + " monitoring, remedy, silence, workload, client, writes, clear, end, raft, etcd, store, deploy, throttle,"
-            + " replication, mysql, service, kube, postgres, patroni, pgbouncer",
+            + " replication, mysql, service, kube, postgres, patroni, pgbouncer, pekko",
         "chaos netwrok partition --nodes 1 | 6 | unknown command \"chaos netwrok\";"
             + " did you mean network?",
         "chaos network --nodes 1 | 6 | chaos network requires a subcommand; expected"
