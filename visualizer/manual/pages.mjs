@@ -19,7 +19,8 @@ export const STAGE = join(ROOT, "visualizer/.build/pages");
 /** Pages relative to docs/. A folder stands for its pages: `a/*` in line, and `a/` collapsed. */
 const SECTIONS = {
   Start: "index install concepts",
-  Guides: "guides/validate-alerts guides/train-on-call guides/replay-incident guides/http-control guides/pekko-cluster",
+  Guides:
+    "guides/validate-alerts guides/train-on-call guides/replay-incident guides/http-control guides/pekko-cluster",
   Simulation:
     "simulation/running simulation/search simulation/scenarios simulation/remedies simulation/lost-writes simulation/lost-updates simulation/measures ../scenarios/README simulation/telemetry simulation/sql simulation/assessments",
   Systems:
