@@ -45,7 +45,7 @@ public final class PekkoMain {
     benchmark.measureWarm("Idle for 10 minutes", idle);
     benchmark.measureWarm("Split brain for 75 s", split);
     benchmark.speed.publish("pekko", ROUNDS);
-    benchmark.memory.publish("pekko-memory", 1);
+    benchmark.memory.publish("seeds", 1);
   }
 
   private void measureWarm(String row, Scenario scenario) {
