@@ -40,7 +40,7 @@ record StatedFaults(String file, FaultModel model) {
         model.without().stream().map(FaultFamily::label).collect(Collectors.joining(", "));
     return families.isEmpty()
         ? Optional.empty()
-        : Optional.of("faults that are excluded from the search: " + families);
+        : Optional.of("as requested, the search leaves out: " + families);
   }
 
   /** What no run of the search has, in words. */
