@@ -1,5 +1,7 @@
 package dev.skew.system.pekko;
 
+import static dev.skew.world.fault.grammar.ChaosLine.chaos;
+
 import dev.skew.rehearse.scenario.ReactionTimes;
 import dev.skew.rehearse.scenario.RequiredCode;
 import dev.skew.rehearse.scenario.Scenario;
@@ -10,6 +12,7 @@ import dev.skew.system.pekko.rewrite.NodeClassPath;
 import dev.skew.system.pekko.rewrite.NodeCode;
 import dev.skew.system.pekko.settings.PekkoSettings;
 import dev.skew.world.fault.FaultScope;
+import dev.skew.world.fault.UnitAct;
 import dev.skew.world.fault.spi.AimedFault;
 import dev.skew.world.fault.spi.FaultFamily;
 import dev.skew.world.fault.spi.RoleTargets;
@@ -37,8 +40,9 @@ interface PekkoTesting extends SimulatedSystem {
     if (nodes.nodes().isEmpty()) {
       return List.of();
     }
+    String restart = chaos(UnitAct.Restart.class).toString();
     return List.of(
-        new AimedFault(nodes.name("restart"), "chaos unit restart", nodes.groups(), List.of(""))
+        new AimedFault(nodes.name("restart"), restart, nodes.groups(), List.of(""))
             .in(FaultFamily.CRASH));
   }
 
