@@ -22,7 +22,7 @@ steps:
 - do: Kill its process if ps shows it in state T
   if: a node is missing
   why: Do not resume it. The others have taken over its singletons, and it would run them too until it learns that. In a drill, claim pause.
-  run: ssh $NODE sudo systemctl kill -s KILL pekko
+  run: ssh $NODE sudo systemctl kill -s SIGKILL pekko
   done: { typed: KILL }
 - do: Find out which nodes cannot reach each other
   why: Each result names a node and a member that it considers unreachable. A node that has not joined has no such series; ping the others from it.

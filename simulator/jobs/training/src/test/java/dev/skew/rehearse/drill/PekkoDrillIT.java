@@ -92,7 +92,8 @@ class PekkoDrillIT {
   void restartingTheHealthyMembersIsHarm() throws ScenarioException {
     Score score =
         playBriefly(
-            "killed", "for n in pekko-{0..4}; do ssh $n sudo systemctl kill -s KILL pekko; done");
+            "killed",
+            "for n in pekko-{0..4}; do ssh $n sudo systemctl kill -s SIGKILL pekko; done");
 
     assertThat(score.outcome().orElseThrow().harm().restarts()).hasSize(4);
   }
