@@ -90,6 +90,7 @@ class TidyIT {
         .isEmpty();
   }
 
+  /** The cluster testkit is a command line too: its user watches the output of a test. */
   @Test
   void onlyTheCommandLineWritesToTheConsole() {
     assertThat(
@@ -97,6 +98,7 @@ class TidyIT {
                 file ->
                     file.toString().contains("src/main/java")
                         && !file.toString().contains("serve/cli/")
+                        && !file.endsWith("clustertest/SearchProgress.java")
                         && !file.startsWith("benchmarks"),
                 line -> CONSOLE.matcher(line).find()))
         .isEmpty();

@@ -91,7 +91,7 @@ final class ClusterTests {
   private static SearchResult search(SearchRequest request, Workers workers) {
     SimulationRunner runner =
         (run, listener) -> withSeed(run.seed(), () -> new Simulation().run(run, listener));
-    SearchProgress progress = new SearchProgress(request.runs(), System.err::println);
+    SearchProgress progress = SearchProgress.onConsole(request.runs());
     try {
       SearchResult result =
           Search.run(
@@ -102,7 +102,7 @@ final class ClusterTests {
                 progress.report(partial);
                 return partial.findings().stream().noneMatch(Finding::isMinimal);
               });
-      progress.report(result);
+      progress.finish(result);
       return result;
     } catch (BadFileException | BadInputException e) {
       throw new SimulationFailure(
@@ -111,7 +111,6 @@ final class ClusterTests {
   }
 
   private void requireNoFinding(SearchResult result) {
-    result.warnings().forEach(warning -> System.err.println("skew search: warning: " + warning));
     if (!result.findings().isEmpty()) {
       Finding finding = result.findings().get(0);
       String faults = finding.faults().isEmpty() ? "no fault" : String.join("\n", finding.faults());

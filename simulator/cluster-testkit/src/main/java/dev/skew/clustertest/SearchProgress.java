@@ -3,7 +3,10 @@ package dev.skew.clustertest;
 import dev.skew.alerts.search.SearchResult;
 import java.util.function.Consumer;
 
-/** Prints a line whenever a search has got further, since it can take minutes. */
+/**
+ * Prints a line whenever a search has got further, since it can take minutes, and then its
+ * warnings.
+ */
 final class SearchProgress {
 
   private final int plannedRuns;
@@ -13,6 +16,15 @@ final class SearchProgress {
   SearchProgress(int plannedRuns, Consumer<String> out) {
     this.plannedRuns = plannedRuns;
     this.out = out;
+  }
+
+  static SearchProgress onConsole(int plannedRuns) {
+    return new SearchProgress(plannedRuns, System.err::println);
+  }
+
+  void finish(SearchResult result) {
+    report(result);
+    result.warnings().forEach(warning -> out.accept("skew search: warning: " + warning));
   }
 
   void report(SearchResult soFar) {
