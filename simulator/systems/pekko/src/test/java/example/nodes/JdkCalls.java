@@ -117,6 +117,7 @@ public final class JdkCalls implements Function<String, Callable<Object>> {
     };
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // the test inspects the future
   private static Object threadOfAFuture() {
     return CompletableFuture.supplyAsync(Thread::currentThread).thenApplyAsync(one -> one);
   }
