@@ -125,7 +125,11 @@ class MeasureWindowsIT {
             "vector-clock-gaps",
             "vector-clock-jumps",
             "updates",
-            "updates-lost");
+            "updates-lost",
+            "singleton-overlap-time",
+            "longest-singleton-gap",
+            "pekko-clusters",
+            "pekko-members-up");
   }
 
   /** A share of nothing has no value, which is not met either. */
