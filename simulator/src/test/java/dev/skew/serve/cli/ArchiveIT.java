@@ -63,8 +63,8 @@ class ArchiveIT {
     JsonNode sbom = JsonText.parse(Files.readString(home.resolve("sbom.cdx.json")));
     List<String> purls = sbom.findValuesAsText("purl");
 
-    try (var jars = Files.list(home.resolve("libexec/lib"))) {
-      for (Path jar : jars.toList()) {
+    try (var jars = Files.walk(home.resolve("libexec/lib"))) {
+      for (Path jar : jars.filter(Files::isRegularFile).toList()) {
         String name = String.valueOf(jar.getFileName()).replaceFirst("(-native)?\\.jar", "");
         assertThat(purls).as(name).anyMatch(purl -> purl.replace('@', '-').contains("/" + name));
         assertThat(name.startsWith("skew-") || notices.contains(":" + name)).as(name).isTrue();
