@@ -51,7 +51,7 @@ class ServerIT {
   void grafanaDashboardsAreListedByName() {
     assertThat(
             server.get(crisis + "/grafana-dashboards").get("dashboards").findValuesAsText("name"))
-        .containsExactly("etcd", "hosts", "kubernetes", "mysql", "postgres");
+        .containsExactly("etcd", "hosts", "kubernetes", "mysql", "pekko", "postgres");
     assertThat(server.get(crisis + "/grafana-dashboards/hosts").get("panels")).isNotEmpty();
   }
 
