@@ -13,6 +13,7 @@ import { listenToKeys } from "../state/keys";
 import { IDENTITY_KEY } from "../state/me";
 import { App } from "./app";
 import { theme } from "./theme";
+import { loadTypefaces } from "./typefaces";
 
 enterBasePath();
 takeTokenFromUrl();
@@ -34,6 +35,8 @@ const queries: QueryClient = new QueryClient({
     mutations: { networkMode: "always" },
   },
 });
+
+await loadTypefaces();
 
 const root = document.getElementById("root");
 if (root) {

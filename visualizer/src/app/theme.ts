@@ -1,12 +1,25 @@
 import { createTheme, Modal, Tooltip } from "@mantine/core";
 
-/** The Mantine theme; colors come from page.css. */
+/** The Mantine theme; its scales come from page.css. */
 export const theme = createTheme({
-  fontFamily: 'system-ui, -apple-system, "Segoe UI", Roboto, "Noto Sans", sans-serif',
+  fontFamily: "var(--sans)",
   fontFamilyMonospace: "var(--mono)",
-  fontSizes: { xs: "12px", sm: "13px", md: "14px", lg: "16px", xl: "18px" },
-  spacing: { xs: "4px", sm: "8px", md: "16px", lg: "24px", xl: "32px" },
-  defaultRadius: 4,
+  fontSizes: {
+    xs: "var(--text-small)",
+    sm: "var(--text-body)",
+    md: "var(--text-lead)",
+    lg: "var(--text-title)",
+    xl: "var(--text-display)",
+  },
+  spacing: {
+    xs: "var(--space-1)",
+    sm: "var(--space-2)",
+    md: "var(--space-4)",
+    lg: "var(--space-6)",
+    xl: "var(--space-8)",
+  },
+  radius: { sm: "var(--radius)" },
+  defaultRadius: "sm",
   primaryShade: { light: 7, dark: 6 },
   primaryColor: "accent",
   colors: {

@@ -24,7 +24,7 @@ const THEME: Extension = [
     ]),
   ),
   EditorView.theme({
-    "&": { height: "100%", maxHeight: "inherit", fontSize: "13px" },
+    "&": { height: "100%", maxHeight: "inherit", fontSize: "var(--text-body)" },
     "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "-1px" },
     ".cm-scroller": { fontFamily: "var(--mono)", lineHeight: "20px" },
     ".cm-content": { caretColor: "var(--ink)", padding: "6px 4px", minHeight: "44px" },
@@ -41,7 +41,7 @@ const THEME: Extension = [
       color: "var(--ink) !important",
     },
     ".cm-completionDetail": { color: "var(--dim)", fontStyle: "normal" },
-    ".cm-completionInfo": { maxWidth: "360px", fontSize: "12px" },
+    ".cm-completionInfo": { maxWidth: "360px", fontSize: "var(--text-small)" },
     "&.cm-focused .cm-matchingBracket": { backgroundColor: "var(--accent-soft)" },
   }),
 ];
