@@ -7674,6 +7674,7 @@ components:
         seed: { type: integer, format: int64 }
         traceHash: { type: string }
         assumptions: { type: array, items: { type: string }, description: The assumptions of the scenario. Absent if it has none. }
+        lead: { $ref: "#/components/schemas/DebriefLead" }
         medal: { $ref: "#/components/schemas/Medal" }
         assisted: { type: boolean, description: "Whether there was a hint, or another person acted in a solo attempt. Scores stored by version 1.1.0 or earlier lack it." }
         falseAllClear: { type: boolean, description: Present if a status update denied an incident that was going on. }
@@ -7761,6 +7762,32 @@ components:
         stakeholderNotes: { type: array, items: { type: string }, description: A sentence on each scripted request for an update and each wrong lead. Absent if there were none. }
         statusUpdates: { type: array, items: { $ref: "#/components/schemas/StatusUpdate" } }
         refusedClaims: { type: array, items: { $ref: "#/components/schemas/RefusedClaim" } }
+    DebriefLead:
+      description: What a debrief begins with. Scores stored by version 1.2.0 or earlier lack it.
+      type: object
+      required: [medal, result, summary, advice, moreAdvice]
+      properties:
+        medal: { $ref: "#/components/schemas/Medal" }
+        result: { type: string, description: "The medal as reports show it, such as `silver (assisted)`." }
+        summary: { type: string, description: A sentence that counts the faults that were detected and resolved. }
+        cause: { type: string, description: A sentence that names the faults. Absent if none occurred. }
+        advice: { $ref: "#/components/schemas/DebriefAdvice" }
+        moreAdvice: { type: array, items: { $ref: "#/components/schemas/DebriefAdvice" }, description: "The other pieces of advice, the most useful first." }
+        next:
+          description: The drill of the course that the trainee should play next. Absent unless a course and a trainee are known.
+          type: object
+          required: [drill, title]
+          properties:
+            drill: { type: string }
+            title: { type: string }
+    DebriefAdvice:
+      description: One thing to do better in the next drill.
+      type: object
+      required: [topic, text]
+      properties:
+        topic: { enum: [detection, resolution, data-loss, harm, procedure, communication, assistance, none] }
+        text: { type: string }
+        command: { type: string, description: A shell line that shows how. }
     Postmortem:
       type: object
       required: [scenario, seed, traceHash, responders, summary, explanation, stakeholderNotes, remaining, timeline, marks]

@@ -130,7 +130,7 @@ class RemoteCommandsTest {
     Answer score = runSuggested(printed, "skew drill --server", "");
     assertThat(score.out())
         .contains("pause nodes (SIGSTOP) (on etcd-", "detection")
-        .containsSubsequence("Result: fail\n", "What to do", "Improve the grade for detection");
+        .containsSubsequence("Result: fail\n", "What to do", "No claim named");
     assertThat(score.exitCode()).isEqualTo(ExitCode.FAILED);
   }
 

@@ -116,9 +116,9 @@ timeline:
   void aStoredScoreIsReadCompletely() {
     String written =
         JsonText.object(json -> ScoreJson.write(json, ScoreReader.read(score.toString())));
-    // A debrief takes these fields from its own replay.
+    // A debrief takes these fields from its own replay, and derives the lead from the score.
     JsonNode withoutRun =
-        ((ObjectNode) score).deepCopy().remove(List.of("scenario", "seed", "traceHash"));
+        ((ObjectNode) score).deepCopy().remove(List.of("scenario", "seed", "traceHash", "lead"));
 
     assertThat(RunningServer.json(written)).isEqualTo(withoutRun);
   }

@@ -13,12 +13,14 @@ import dev.skew.rehearse.simulation.SimulationRunner;
 import dev.skew.runs.document.Document;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.TerminalWriter;
+import dev.skew.training.review.Lead;
 import dev.skew.training.review.Postmortem;
 import dev.skew.training.review.Review;
 import dev.skew.training.review.ScoreDocument;
 import dev.skew.training.review.Team;
 import dev.skew.training.room.Room;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,13 +83,19 @@ public final class DrillReport {
         .postmortem(new Team(Room.EMPTY, played.monitor().authors()));
   }
 
-  /** Writes the score, and the fields that identify its run. */
+  /** Writes the score with its lead, and the fields that identify its run. */
   public void writeTo(JsonObject json) {
+    writeTo(json, Optional.empty());
+  }
+
+  /** Writes the score of a trainee of a course, whose lead names the next drill. */
+  public void writeTo(JsonObject json, Optional<Lead.NextDrill> next) {
     Report run = played.report();
     json.put("scenario", run.scenario())
         .put("seed", run.seed())
         .put("traceHash", run.traceHash())
         .putUnlessEmpty("assumptions", run.assumptions());
+    Lead.of(score, next).writeTo(json.putObject("lead"));
     ScoreJson.write(json, score);
   }
 

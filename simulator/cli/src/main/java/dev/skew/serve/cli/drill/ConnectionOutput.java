@@ -12,6 +12,7 @@ import dev.skew.serve.cli.terminal.LineEditor;
 import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Notice;
+import java.util.Optional;
 
 /**
  * What {@code skew connect} prints: text for a person, or one JSON event per line for a program.
@@ -98,7 +99,7 @@ sealed interface ConnectionOutput {
     @Override
     public void scored(Debrief debrief, RemoteSandbox sandbox) {
       console.println();
-      console.print(CourseDocuments.score(debrief));
+      console.print(CourseDocuments.score(debrief, Optional.empty()));
       if (!debrief.drill().name().isEmpty()) {
         console.paragraph(
             "To repeat this incident, use %s --seed %d"

@@ -18,11 +18,13 @@ import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
+import dev.skew.training.review.Lead;
 import dev.skew.training.review.ScoreDocument;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -34,9 +36,10 @@ record CourseDocuments(Syllabus course) {
           "TRAINEE", "LEVEL 1", "LEVEL 2", "LEVEL 3", "HELPED", "GOLD", "ATTEMPTS", "LAST DRILL");
 
   /** The score of one drill, with its cause and the reference response. */
-  static Document score(Debrief debrief) {
+  static Document score(Debrief debrief, Optional<Lead.NextDrill> next) {
     return ScoreDocument.of(
         debrief.score(),
+        next,
         ScoreDocument.explanation(debrief.explanation()),
         ScoreDocument.comparison(debrief.path(), debrief.reference()));
   }

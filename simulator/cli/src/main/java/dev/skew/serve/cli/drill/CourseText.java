@@ -5,6 +5,8 @@ import dev.skew.kernel.text.Paint;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.DrillTool;
+import dev.skew.training.review.Lead;
+import java.util.Optional;
 
 /** The output of {@code skew train} before and after a drill. */
 record CourseText(Console console) {
@@ -19,13 +21,14 @@ record CourseText(Console console) {
   }
 
   /**
+   * @param next empty for a generated incident, which belongs to no course
    * @param repeat the command that plays the same incident
    */
-  void debrief(Debrief debrief, String repeat) {
+  void debrief(Debrief debrief, Optional<Lead.NextDrill> next, String repeat) {
     console.paragraph(
         console.paint(
             Paint.STRONG, "Score: " + ControlCharacters.toSpaces(debrief.drill().title())));
-    console.print(CourseDocuments.score(debrief));
+    console.print(CourseDocuments.score(debrief, next));
     console.paragraph("Repeat this incident: " + repeat);
   }
 }

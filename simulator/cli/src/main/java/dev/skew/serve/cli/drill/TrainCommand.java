@@ -24,7 +24,9 @@ import dev.skew.training.live.Training;
 import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.AttemptRequest;
+import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
+import dev.skew.training.review.Lead;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -162,10 +164,13 @@ public final class TrainCommand extends CliCommand {
     Optional<Debrief> debrief = play(training.start(request));
     debrief.ifPresent(
         each -> {
+          Progress progress = training.progress(traineeName);
           new CourseText(console)
               .debrief(
-                  each, "%s %s --seed %d".formatted(command, each.drill().name(), each.seed()));
-          console.print(documents.next(training.progress(traineeName)));
+                  each,
+                  Optional.of(Lead.NextDrill.of(documents.course(), progress)),
+                  "%s %s --seed %d".formatted(command, each.drill().name(), each.seed()));
+          console.print(documents.next(progress));
         });
     return exitCode(debrief);
   }
@@ -224,7 +229,7 @@ public final class TrainCommand extends CliCommand {
                 new AttemptRequest(traineeName, drill.name(), false, seed), incident));
 
     if (debrief.isPresent()) {
-      new CourseText(console).debrief(debrief.get(), repeat);
+      new CourseText(console).debrief(debrief.get(), Optional.empty(), repeat);
       console.print(monitoring.team().used());
     }
     incidents.overrides().lookbackWarning(drill).ifPresent(console::warn);

@@ -116,7 +116,7 @@ public record HiddenFault(
   }
 
   /** The claim that diagnoses it completely, as a shell command. */
-  String answer() {
+  public String answer() {
     return new Claim("", startNanos, what(), nodes()).line();
   }
 

@@ -43,6 +43,17 @@ final class DrillSections {
     return Section.of("Still wrong at the end", Items.of(ReviewText.remaining(score)));
   }
 
+  static Section moreAdvice(Lead lead) {
+    List<Items.Item> items = lead.moreAdvice().stream().map(DrillSections::item).toList();
+    return Section.of("More advice", new Items(Items.Style.BULLETS, items));
+  }
+
+  private static Items.Item item(Advice advice) {
+    List<Text> command =
+        advice.command().isEmpty() ? List.of() : List.of(Text.code(advice.command()));
+    return new Items.Item(Text.of(advice.text()), command);
+  }
+
   /** When users were first told, and each status update beside what was true. */
   static Section communication(Score score) {
     Communication told = score.communication();

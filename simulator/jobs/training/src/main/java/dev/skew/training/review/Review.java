@@ -44,6 +44,7 @@ import java.util.TreeSet;
  * @param impacts the impact of each action, in time order
  * @param path the trainees' shell lines
  * @param reference the reference responder's shell lines for the same seed; may be empty
+ * @param next empty unless a course and a trainee are known
  */
 public record Review(
     RunRequest request,
@@ -54,7 +55,8 @@ public record Review(
     List<ActionImpact> impacts,
     List<ShellLine> path,
     List<ShellLine> reference,
-    Observations observations) {
+    Observations observations,
+    Optional<Lead.NextDrill> next) {
 
   public Review {
     timeline = List.copyOf(timeline);
@@ -75,13 +77,24 @@ public record Review(
         impacts,
         path,
         reference,
-        observations);
+        observations,
+        next);
   }
 
   /** The same review with the path of the reference responder. */
   public Review withReference(List<ShellLine> commands) {
     return new Review(
-        request, report, score, timeline, signals, impacts, path, commands, observations);
+        request, report, score, timeline, signals, impacts, path, commands, observations, next);
+  }
+
+  /** The same review with the drill that its trainee should play next. */
+  public Review withNext(Optional<Lead.NextDrill> drill) {
+    return new Review(
+        request, report, score, timeline, signals, impacts, path, reference, observations, drill);
+  }
+
+  public Lead lead() {
+    return Lead.of(score, next);
   }
 
   /** The blameless view of this review, with what the team said and who made each change. */
@@ -182,7 +195,8 @@ public record Review(
         withImpacts ? ActionImpact.ofAll(runner, request, log, report, monitor, served) : List.of(),
         log.typed(),
         List.of(),
-        observations);
+        observations,
+        Optional.empty());
   }
 
   /** The entry for a command that was refused or has failed. */

@@ -22,13 +22,15 @@ public final class ReviewDocument {
 
   public static Document of(Review review) {
     Score score = review.score();
+    Lead lead = review.lead();
     return Document.of(
         "Debrief of " + review.report().scenario() + ": " + score.medal().label(),
-        ReviewText.opening(score),
+        lead.opening(),
         FaultBars.of(review.signals(), review.report().virtualNanos()),
         scorecard(score),
         DrillSections.outcome(score),
         DrillSections.remaining(score),
+        DrillSections.moreAdvice(lead),
         DrillSections.explanation("What happened", review.explanation()),
         DrillSections.communication(score),
         DrillSections.stakeholders(score),

@@ -25,6 +25,7 @@ public final class ReviewJson {
     json.put("scenario", review.report().scenario())
         .put("seed", review.report().seed())
         .put("traceHash", review.report().traceHash());
+    review.lead().writeTo(json.putObject("lead"));
     ScoreJson.write(json, review.score());
     json.put("explanation", review.explanation())
         .putUnlessEmpty("assumptions", review.report().assumptions())

@@ -1,14 +1,9 @@
 package dev.skew.training.review;
 
 import dev.skew.kernel.SimTime;
-import dev.skew.kernel.text.Opening;
-import dev.skew.kernel.text.Paint;
 import dev.skew.observe.alert.AlertEpisode;
 import dev.skew.rehearse.drill.DrillOutcome;
 import dev.skew.rehearse.drill.DrillScript.ShellLine;
-import dev.skew.rehearse.drill.LossReason;
-import dev.skew.rehearse.drill.Medal;
-import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.Measure;
@@ -20,7 +15,6 @@ import dev.skew.world.fault.FaultSyntaxException;
 import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -91,77 +85,6 @@ final class ReviewText {
         .map(each -> new Review.Event(each.atNanos(), each.shownAs(), each.words()))
         .distinct()
         .toList();
-  }
-
-  /** The medal, and the grades below gold as things to do, the worst first. */
-  static Opening opening(Score score) {
-    Opening opening = new Opening();
-    Paint paint =
-        switch (score.medal()) {
-          case NONE -> Paint.STRONG;
-          case FAIL -> Paint.BAD;
-          case GOLD, SILVER, BRONZE -> Paint.GOOD;
-        };
-    opening.result(paint, "Result: " + score.result());
-    opening.result(summary(score));
-    score.earned().stream()
-        .filter(each -> each.mark().medal() != Medal.GOLD && each.mark().medal() != Medal.NONE)
-        .sorted(Comparator.comparing(each -> each.mark().medal(), Comparator.reverseOrder()))
-        .forEach(
-            each ->
-                opening.fix(
-                    "Improve the grade for %s (%s): %s"
-                        .formatted(
-                            each.label(), each.mark().medal().label(), each.mark().evidence())));
-    remaining(score).forEach(each -> opening.fix("Next time, also repair this: " + each));
-    if (score.communication().leftUsersUntold()) {
-      opening.step(
-          "Users were affected and got no complete update. Next time, post one:", Remark.EXAMPLE);
-    }
-    if (score.communication().gaveFalseAllClear()) {
-      opening.step(
-          "An update gave the all-clear during the incident. Check the impact before you post one.");
-    }
-    if (score.isAssisted() && score.medal() != Medal.FAIL) {
-      opening.step(
-          "Play it again without %s. Only an unaided pass shows a skill."
-              .formatted(score.hints().isEmpty() ? "help" : "hints"));
-    }
-    if (!opening.hasActions() && score.medal() == Medal.GOLD) {
-      opening.step("No grade to improve. Try another seed or another drill.");
-    }
-    return opening;
-  }
-
-  /** A one-sentence summary of the drill. */
-  static String summary(Score score) {
-    if (score.faults().isEmpty()) {
-      return "No fault occurred.";
-    }
-    long detected =
-        score.faults().stream().filter(each -> Double.isFinite(each.detection().value())).count();
-    long healed = score.faults().stream().filter(each -> hasHealed(each, score)).count();
-    long resolved =
-        score.faults().stream()
-            .filter(each -> each.fault().isResolved() && each.resolution().medal() != Medal.NONE)
-            .count();
-    int count = score.faults().size();
-    return "%d %s: %d detected, %d resolved%s."
-        .formatted(
-            count,
-            count == 1 ? "fault" : "faults",
-            detected,
-            resolved,
-            healed == 0 ? "" : ", " + healed + " healed without intervention");
-  }
-
-  /** A resolution is also left unscored if only the aftereffects of a repaired fault remain. */
-  private static boolean hasHealed(Score.FaultScore fault, Score score) {
-    boolean outlastsRepair =
-        !fault.fault().isResolved()
-            && score.outcome().flatMap(DrillOutcome::lostWrites).stream()
-                .anyMatch(lost -> lost.byReason().containsKey(LossReason.AFTEREFFECT));
-    return fault.resolution().medal() == Medal.NONE && !outlastsRepair;
   }
 
   static List<String> remaining(Score score) {

@@ -18,6 +18,7 @@ import dev.skew.runs.result.DisplayText;
 import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
@@ -29,11 +30,18 @@ public final class ScoreDocument {
 
   private ScoreDocument() {}
 
-  /** The overall medal, what to improve and the scorecard, followed by further blocks. */
+  /** The lead and the scorecard of a drill without a known trainee, followed by further blocks. */
   public static Document of(Score score, Block... further) {
+    return of(score, Optional.empty(), further);
+  }
+
+  /** The lead and the scorecard, followed by further blocks. */
+  public static Document of(Score score, Optional<Lead.NextDrill> next, Block... further) {
+    Lead lead = Lead.of(score, next);
     List<Block> blocks = scorecard(score);
+    blocks.add(DrillSections.moreAdvice(lead));
     blocks.addAll(List.of(further));
-    return new Document(TITLE, ReviewText.opening(score), blocks);
+    return new Document(TITLE, lead.opening(), blocks);
   }
 
   /** The medal, the scorecard and the explanation alone. */

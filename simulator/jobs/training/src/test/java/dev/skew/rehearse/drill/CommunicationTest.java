@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
+import dev.skew.runs.document.TerminalWriter;
 import dev.skew.training.review.ScoreDocument;
 import java.util.List;
 import java.util.OptionalLong;
@@ -72,11 +72,9 @@ class CommunicationTest {
     "status-update --impact major --status identified --next 5m Sorry, false"
   })
   void theAdviceNamesAMissingUpdate(String command, boolean isAdvised) throws Exception {
-    Opening opening = ScoreDocument.of(score(DNS_CLAIM, "90s " + command)).opening();
+    String debrief = TerminalWriter.text(ScoreDocument.of(score(DNS_CLAIM, "90s " + command)));
 
-    assertThat(
-            opening.actions().stream().anyMatch(each -> each.command().startsWith("status-update")))
-        .isEqualTo(isAdvised);
+    assertThat(debrief.contains(Remark.EXAMPLE)).isEqualTo(isAdvised);
   }
 
   @ParameterizedTest

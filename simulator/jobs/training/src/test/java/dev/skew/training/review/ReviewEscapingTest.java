@@ -70,7 +70,8 @@ class ReviewEscapingTest {
             List.of(new ActionImpact(new TimedCommand(0, text), List.of(), List.of())),
             List.of(new DrillScript.ShellLine(0, "ann", "typed " + text)),
             List.of(new DrillScript.ShellLine(0, "bot", "reference " + text)),
-            base.observations());
+            base.observations(),
+            base.next());
 
     String html =
         HtmlRenderer.builder()

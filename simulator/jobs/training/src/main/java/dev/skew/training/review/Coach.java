@@ -1,0 +1,108 @@
+package dev.skew.training.review;
+
+import dev.skew.rehearse.drill.Communication;
+import dev.skew.rehearse.drill.Grade;
+import dev.skew.rehearse.drill.Medal;
+import dev.skew.rehearse.drill.Remark;
+import dev.skew.rehearse.drill.Score;
+import dev.skew.training.review.Advice.Topic;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+
+/** Turns a score into advice. */
+final class Coach {
+
+  private static final Advice NOTHING_TO_IMPROVE =
+      new Advice(Topic.NONE, "No grade to improve. Try another seed or another drill.");
+
+  /** Advice on a grade. */
+  private record Graded(Medal medal, Advice advice) {}
+
+  private Coach() {}
+
+  /** At least one piece. The worst grade comes first, and what no medal depends on comes last. */
+  static List<Advice> adviceOn(Score score) {
+    List<Advice> all = new ArrayList<>(onGrades(score));
+    all.addAll(onCommunication(score.communication()));
+    if (score.isAssisted() && score.medal() != Medal.FAIL) {
+      all.add(
+          new Advice(
+              Topic.ASSISTANCE,
+              "Play it again without %s. Only an unaided pass shows a skill."
+                  .formatted(score.hints().isEmpty() ? "help" : "hints")));
+    }
+    return all.isEmpty() ? List.of(NOTHING_TO_IMPROVE) : all;
+  }
+
+  private static List<Advice> onGrades(Score score) {
+    List<Graded> all = new ArrayList<>();
+    for (Score.FaultScore each : score.faults()) {
+      all.add(new Graded(each.detection().medal(), onDetection(each)));
+      all.add(new Graded(each.resolution().medal(), onResolution(each, score)));
+    }
+    score
+        .noFaultDiagnosis()
+        .ifPresent(each -> all.add(graded(Topic.DETECTION, "Improve the diagnosis", each)));
+    score.dataLoss().ifPresent(each -> all.add(graded(Topic.DATA_LOSS, "Lose fewer writes", each)));
+    score
+        .outcome()
+        .ifPresent(each -> all.add(graded(Topic.HARM, "Do less harm", each.harm().mark())));
+    return all.stream()
+        .filter(each -> each.medal() != Medal.GOLD && each.medal() != Medal.NONE)
+        .sorted(Comparator.comparing(Graded::medal).reversed())
+        .map(Graded::advice)
+        .distinct()
+        .toList();
+  }
+
+  private static Advice onDetection(Score.FaultScore scored) {
+    String fault = FaultText.name(scored.fault());
+    return Double.isFinite(scored.detection().value())
+        ? quoting(Topic.DETECTION, "Improve the diagnosis of " + fault, scored.detection())
+        : new Advice(
+            Topic.DETECTION,
+            "No claim named %s. Next time, submit the diagnosis:".formatted(fault),
+            scored.fault().answer());
+  }
+
+  private static Advice onResolution(Score.FaultScore scored, Score score) {
+    List<String> remaining = ReviewText.remaining(score);
+    if (scored.fault().isResolved() || remaining.isEmpty()) {
+      return quoting(
+          Topic.RESOLUTION,
+          "Repair %s sooner".formatted(FaultText.name(scored.fault())),
+          scored.resolution());
+    }
+    return new Advice(
+        Topic.RESOLUTION,
+        "Finish the repair. At the end, %s.".formatted(String.join("; ", remaining)));
+  }
+
+  private static Graded graded(Topic topic, String goal, Grade grade) {
+    return new Graded(grade.medal(), quoting(topic, goal, grade));
+  }
+
+  private static Advice quoting(Topic topic, String goal, Grade grade) {
+    return new Advice(
+        topic, "%s (%s): %s.".formatted(goal, grade.medal().label(), grade.evidence()));
+  }
+
+  private static List<Advice> onCommunication(Communication told) {
+    List<Advice> all = new ArrayList<>();
+    if (told.leftUsersUntold()) {
+      all.add(
+          new Advice(
+              Topic.COMMUNICATION,
+              "Users were affected and got no complete update. Next time, post one:",
+              Remark.EXAMPLE));
+    }
+    if (told.gaveFalseAllClear()) {
+      all.add(
+          new Advice(
+              Topic.COMMUNICATION,
+              "An update gave the all-clear during the incident. Check the impact before you post one."));
+    }
+    return all;
+  }
+}
