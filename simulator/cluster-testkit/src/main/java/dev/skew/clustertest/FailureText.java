@@ -25,6 +25,14 @@ record FailureText(TestRun run) {
       withoutFaults("pause"), or tolerating("one-singleton").tolerating("one-entity").
       """;
 
+  private static final String AFTER_OLD_READ =
+      """
+
+      A read has missed a write, which is either lost or not yet replicated. If your application
+      allows stale reads, add tolerating("linearizability"). Only the last write of each key is
+      then checked.
+      """;
+
   String text() {
     Report report = run.report();
     boolean isUndecided =
@@ -34,9 +42,19 @@ record FailureText(TestRun run) {
             report.seed(),
             isUndecided ? "is undecided:" : "failed:",
             String.join("\n", reasons()).indent(2),
-            isAfterPause() ? AFTER_PAUSE : "",
+            advice(),
             lastEvents().indent(2),
             firstErrors());
+  }
+
+  private String advice() {
+    if (isAfterPause()) {
+      return AFTER_PAUSE;
+    }
+    boolean isOldRead =
+        run.report().fatalViolations().stream()
+            .anyMatch(each -> each.invariant().equals(Invariant.LINEARIZABILITY.label()));
+    return isOldRead ? AFTER_OLD_READ : "";
   }
 
   /** Whether the run has stopped because a process that resumed has an actor of another node. */

@@ -71,7 +71,7 @@ public final class PekkoCluster {
 
   /**
    * Sends reads and writes through the adapter, from 10 seconds after the start until 10 seconds
-   * before the end. No acknowledged write may then be lost.
+   * before the end. No acknowledged write may then be lost, and reads must be linearizable.
    */
   public PekkoCluster withWorkload(int requestsPerSecond, int keys) {
     return with(draft -> draft.workload = new ScenarioDraft.Load(requestsPerSecond, keys));
@@ -82,7 +82,7 @@ public final class PekkoCluster {
     return with(draft -> draft.invariants.add(invariant.getName()));
   }
 
-  /** Also requires a built-in invariant, such as {@code linearizability}. */
+  /** Also requires a built-in invariant, such as {@code read-your-writes}. */
   public PekkoCluster expecting(String invariant) {
     return with(draft -> draft.isRequired.put(invariant, true));
   }

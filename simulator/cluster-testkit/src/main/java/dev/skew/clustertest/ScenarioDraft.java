@@ -141,6 +141,8 @@ final class ScenarioDraft {
     Map<String, Boolean> named = new LinkedHashMap<>();
     if (workload != null) {
       named.put(Invariant.ACKNOWLEDGED_WRITES.label(), true);
+      // Only a read shows the loss of a write that a later write replaces.
+      named.put(Invariant.LINEARIZABILITY.label(), true);
     }
     if (!invariants.isEmpty()) {
       named.put(Invariant.OWN_INVARIANTS.label(), true);

@@ -161,6 +161,17 @@ class PekkoClusterIT {
   }
 
   @Test
+  void aLossThatLaterWritesCoverFailsUnlessStaleReadsAreTolerated() {
+    PekkoCluster busy = NOTES.withWorkload(20, 10);
+    ClusterScript restart = cluster -> cluster.perform("chaos node restart --nodes pekko-0");
+
+    assertThat(failureOf(() -> busy.run(restart)))
+        .hasMessageContainingAll("linearizability is violated", "tolerating(\"linearizability\")");
+    assertThatCode(() -> busy.tolerating("linearizability").run(restart))
+        .doesNotThrowAnyException();
+  }
+
+  @Test
   void anUndecidedRunFails() {
     ClusterScript unreadable = cluster -> cluster.perform("chaos node pause --nodes pekko-0");
 
@@ -246,7 +257,8 @@ class PekkoClusterIT {
 
   @Test
   void aSearchShrinksTheCrashThatLosesWrites() throws Exception {
-    PekkoCluster forgetful = NOTES.withWorkload(2, 20).withDuration(ofSeconds(130));
+    PekkoCluster forgetful =
+        NOTES.withWorkload(2, 20).withDuration(ofSeconds(130)).tolerating("linearizability");
 
     SimulationFailure failure = failureOf(() -> forgetful.search(20));
 
@@ -265,7 +277,11 @@ class PekkoClusterIT {
   @Test
   void aSearchPassesIfTheBrokenInvariantIsTolerated() {
     PekkoCluster tolerant =
-        NOTES.withWorkload(1, 5).withDuration(ofSeconds(130)).tolerating("acknowledged-writes");
+        NOTES
+            .withWorkload(1, 5)
+            .withDuration(ofSeconds(130))
+            .tolerating("acknowledged-writes")
+            .tolerating("linearizability");
 
     assertThatCode(() -> tolerant.search(24)).doesNotThrowAnyException();
   }

@@ -32,7 +32,6 @@ public class ProfilesExample {
         .withConfig("profiles.conf")
         .withAdapter(Adapter.class)
         .withWorkload(/* requestsPerSecond= */ 20, /* keys= */ 100)
-        .expecting("linearizability")
         .run(cluster -> cluster.perform("chaos node restart --nodes pekko-1"));
   }
 }

@@ -108,9 +108,10 @@ final class InvariantEvaluator {
       return verdicts.detail(invariant, target);
     }
     if (target == null) {
-      return verdicts.detail(invariant, null) + uncheckedStores();
+      return verdicts.detail(invariant, null) + uncheckedStores() + uncheckedWrites();
     }
-    String holds = "holds for " + expectation.workload() + " (" + checked + " checked)";
+    String holds =
+        "holds for " + expectation.workload() + " (" + checked + " checked)" + uncheckedWrites();
     List<String> elsewhere = new ArrayList<>();
     long total = 0;
     for (WorkloadTarget other : WorkloadTarget.all()) {
@@ -124,6 +125,17 @@ final class InvariantEvaluator {
         ? holds
         : "%s; %s %s outside this expectation"
             .formatted(holds, String.join(" and ", elsewhere), total == 1 ? "is" : "are");
+  }
+
+  /** Says that a store without a ledger was judged only by the last write of each key. */
+  private String uncheckedWrites() {
+    boolean isPartial =
+        invariant == Invariant.ACKNOWLEDGED_WRITES
+            && ModelFeature.WRITE_LEDGER.isIn(scenario.model())
+            && verdicts.mayMissLosses(target);
+    return isPartial
+        ? "; a later write can hide a loss from the final values, so expect linearizability too"
+        : "";
   }
 
   /** Names the stores that an expectation of linearizability without a workload leaves out. */

@@ -106,6 +106,17 @@ public final class Verdicts {
     return withoutLedger().anyMatch(report -> report.checked() > 0);
   }
 
+  /**
+   * Whether the store of a workload target is judged in that way.
+   *
+   * @param target the workload target, or null for all
+   */
+  public boolean mayMissLosses(@Nullable String target) {
+    return target == null
+        ? mayMissLosses()
+        : suites.containsKey(target) && suites.get(target).mayMissLosses();
+  }
+
   /** The writes that such stores have acknowledged. */
   public double acknowledgedWithoutLedger() {
     return withoutLedger().mapToDouble(report -> report.measure("acknowledged")).sum();

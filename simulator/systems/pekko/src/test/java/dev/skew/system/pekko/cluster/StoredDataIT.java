@@ -54,6 +54,8 @@ class StoredDataIT {
     assertThat(run.violations())
         .hasSize(verdict == Verdict.FAILED ? 4 : 0)
         .allMatch(text -> text.startsWith("acknowledged-writes: "));
+    assertThat(run.report().expectations().get(0).detail().contains("can hide a loss"))
+        .isEqualTo(verdict == Verdict.PASSED);
   }
 
   @ParameterizedTest
