@@ -3,6 +3,7 @@ package dev.skew.system.pekko.cluster;
 import dev.skew.kernel.SimTime;
 import dev.skew.system.pekko.api.Membership;
 import dev.skew.system.pekko.api.NodeState;
+import dev.skew.system.pekko.process.ManagementSettings;
 import dev.skew.system.pekko.process.NodeCodeException;
 import dev.skew.system.pekko.process.NodeProgram;
 import dev.skew.system.pekko.process.NodeProgram.Answer;
@@ -182,6 +183,10 @@ public final class PekkoServer implements NodeProcess {
   /** Whether its actor system has Pekko Cluster. */
   public boolean hasCluster() {
     return !hasFailed && host.program().hasCluster();
+  }
+
+  public ManagementSettings management() {
+    return host.program().management();
   }
 
   /** The names of its running actors of one kind, in alphabetical order. */

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 
-/** The health checks and the member routes of Pekko Management, with its changes enabled. */
+/** The health checks and the member routes of Pekko Management. */
 public final class ManagementApi implements HttpService {
 
   public static final int PORT = 7626;
@@ -34,6 +34,10 @@ public final class ManagementApi implements HttpService {
       "/cluster/?|/cluster/(shards|domain-events).*|/bootstrap/.*";
   private static final Response NO_ROUTE =
       Response.text(404, "The requested resource could not be found.");
+  private static final Response READ_ONLY =
+      Response.text(
+          405,
+          "A request was made of a resource using a request method not supported by that resource;");
   private static final Response NOT_READY =
       Response.text(
           500,
@@ -54,10 +58,15 @@ public final class ManagementApi implements HttpService {
     PekkoServer server = serverOf(session, request);
     String path = request.path();
     if (HEALTH_CHECKS.contains(path)) {
-      return Optional.of(checkHealth(server, request));
+      return server.management().hasOwnHealthChecks()
+          ? Optional.empty()
+          : Optional.of(checkHealth(server, request));
     }
     if (!server.hasCluster()) {
       return Optional.of(NO_ROUTE);
+    }
+    if (path.startsWith(MEMBERS) && isForbiddenChange(server, request)) {
+      return Optional.of(READ_ONLY);
     }
     MemberPages pages = pagesOf(session, request);
     if (path.equals(MEMBERS) || path.equals(MEMBERS + "/")) {
@@ -70,6 +79,10 @@ public final class ManagementApi implements HttpService {
     return addressIn(request)
         .map(address -> describeMember(pages, address, request))
         .or(() -> path.matches(UNSIMULATED_PATHS) ? Optional.empty() : Optional.of(NO_ROUTE));
+  }
+
+  private static boolean isForbiddenChange(PekkoServer server, Request request) {
+    return !request.method().equals("GET") && server.management().isReadOnly();
   }
 
   private static Response checkHealth(PekkoServer server, Request request) {
@@ -109,7 +122,9 @@ public final class ManagementApi implements HttpService {
     MemberPages pages = pagesOf(session, request);
     Member member = addressIn(request).flatMap(pages::find).orElse(null);
     MemberAction action = actionOf(request, pages.self()).orElse(null);
-    if (member == null || action == null) {
+    if (member == null
+        || action == null
+        || isForbiddenChange(serverOf(session, request), request)) {
       return then.apply(handle(session, request));
     }
     String verb = action instanceof MemberAction.Down ? "Downing " : "Leaving ";

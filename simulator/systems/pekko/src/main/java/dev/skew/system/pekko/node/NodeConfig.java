@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
 import dev.skew.kernel.text.BundledText;
 import dev.skew.system.pekko.process.DetachedProcess;
+import dev.skew.system.pekko.process.ManagementSettings;
 import dev.skew.system.pekko.process.NodeCodeException;
 import dev.skew.system.pekko.process.NodeSpec;
 import dev.skew.system.pekko.process.SettingValue;
@@ -26,6 +27,12 @@ final class NodeConfig {
   private static final String JOURNAL = "pekko.persistence.journal.plugin";
   private static final String SNAPSHOTS = "pekko.persistence.snapshot-store.plugin";
   private static final String STATES = "pekko.persistence.state.plugin";
+  private static final String READ_ONLY = "pekko.management.http.route-providers-read-only";
+  private static final List<String> HEALTH_CHECKS =
+      List.of(
+          "pekko.management.health-checks",
+          "pekko.management.cluster.health-check",
+          "pekko.cluster.sharding.healthcheck.names");
 
   private static final Config UNRESOLVED_REFERENCE =
       ConfigFactory.parseResources(LOADER, "reference.conf");
@@ -75,6 +82,15 @@ final class NodeConfig {
   /** Whether the team lists seed nodes. Otherwise it discovers them, as Cluster Bootstrap does. */
   static boolean hasSeedNodes(NodeSpec spec) {
     return listedSeeds(spec) > 0;
+  }
+
+  /** The routes are read-only by default, as in Pekko Management. */
+  static ManagementSettings management(NodeSpec spec) {
+    Config shared = resolved(new Inputs(spec.config(), spec.settings()));
+    return new ManagementSettings(
+        !shared.hasPath(READ_ONLY) || shared.getBoolean(READ_ONLY),
+        HEALTH_CHECKS.stream()
+            .anyMatch(path -> !shared.withOnlyPath(path).equals(REFERENCE.withOnlyPath(path))));
   }
 
   private static int listedSeeds(NodeSpec spec) {

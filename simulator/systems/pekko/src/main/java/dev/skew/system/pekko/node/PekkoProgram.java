@@ -6,6 +6,7 @@ import dev.skew.system.pekko.adapter.WorkloadAdapter;
 import dev.skew.system.pekko.api.Membership;
 import dev.skew.system.pekko.api.RejectedException;
 import dev.skew.system.pekko.process.Frame;
+import dev.skew.system.pekko.process.ManagementSettings;
 import dev.skew.system.pekko.process.NodeCodeException;
 import dev.skew.system.pekko.process.NodeHost;
 import dev.skew.system.pekko.process.NodeProgram;
@@ -112,6 +113,11 @@ public final class PekkoProgram implements NodeProgram {
   @Override
   public boolean hasCluster() {
     return cluster != null;
+  }
+
+  @Override
+  public ManagementSettings management() {
+    return NodeConfig.management(spec());
   }
 
   @Override

@@ -18,6 +18,8 @@ public interface NodeProgram {
   /** Whether it has Pekko Cluster without a list of seed nodes, so that it waits to be joined. */
   boolean discoversSeeds();
 
+  ManagementSettings management();
+
   /** A frame has arrived from another node. */
   void receive(String peer, Frame frame);
 

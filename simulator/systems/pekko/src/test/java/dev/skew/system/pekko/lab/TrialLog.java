@@ -154,7 +154,7 @@ record TrialLog(LabFault fault, List<Line> lines) {
     return lines.stream().filter(line -> line.node() == node);
   }
 
-  /** Keeps the lines for whoever investigates a difference. */
+  /** Keeps the lines, so that a difference can be investigated. */
   void save(String trial) throws IOException {
     Files.createDirectories(DIRECTORY);
     Files.write(

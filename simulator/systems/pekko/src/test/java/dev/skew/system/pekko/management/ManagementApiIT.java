@@ -97,6 +97,29 @@ class ManagementApiIT {
     }
   }
 
+  @Test
+  void theSettingsOfATeamDecideWhichRoutesAnswer() {
+    String cluster =
+        """
+        topology:
+          nodes:
+            - { role: pekko, count: 3 }
+        pekko:
+          nodes:
+            pekko-0:
+              pekko.management.http.route-providers-read-only: true
+              pekko.management.health-checks.readiness-checks.database: com.example.DatabaseCheck
+        """;
+    try (Terminal shell = new Terminal(cluster)) {
+      assertThat(shell.text(CURL + "-X PUT -d operation=Down " + LAST)).endsWith(" 405");
+      assertThat(shell.text("curl pekko-0:7626/ready")).contains("not supported");
+      assertThat(shell.text(CURL + "pekko-1:7626/ready")).isEqualTo("OK 200");
+
+      shell.type("sleep 5");
+      assertThat(query(shell, "pekko-0", ".members[].status")).isEqualTo("Up\nUp\nUp\n");
+    }
+  }
+
   private static String query(Terminal shell, String node, String filter) {
     return shell.text("curl -s %s:7626/cluster/members | jq -r '%s'".formatted(node, filter));
   }
