@@ -71,6 +71,7 @@ record SlowFaults(
         .toList();
   }
 
+  /** A kind of fault that cannot single out that server hits its smallest target. */
   private ScheduledFault opening(FaultKind kind) {
     int target = Math.max(0, kind.targets().indexOf(firstServer));
     return fault(kind, 0, target, firstSecond(), seconds);

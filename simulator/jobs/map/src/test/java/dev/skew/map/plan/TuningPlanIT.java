@@ -65,6 +65,8 @@ class TuningPlanIT {
         "node_load5 / count without (cpu, mode) (node_cpu_seconds_total) > 2; host-load-high host-load-extreme; ''",
         "(node_load5 or 0 * absent(node_load5)) > 8; host-load-high host-load-extreme; ''",
         "up == 0; host-down host-reboot-loop; host-vanished",
+        "pekko_cluster_members_up_count < 3; pekko-oldest-down pekko-majority-down pekko-oldest-cut-off; ''",
+        "pekko_cluster_members_unreachable_count > 0; ''; pekko-oldest-down pekko-majority-down pekko-oldest-cut-off",
         "rate(node_network_receive_bytes_total[5m]) > 1e9; ''; host-down",
         "rate(nginx_ingress_controller_requests{status=~\"4..\"}[5m]) > 0; app-some-404 app-all-404; app-outage",
         "rate(nginx_ingress_controller_requests{status=~\"[45]..\"}[5m]) > 0 and on () sum(rate(nginx_ingress_controller_requests[5m])) > 1; app-few-errors app-errors app-outage app-one-error; app-traffic-stopped",

@@ -1,4 +1,6 @@
 # The faults of a Pekko cluster; `at` refers to plan.yaml. FaultCatalog describes the format.
+# No fault is aimed at unreachable members: a resolver removes them within seconds, so an alert that
+# waits for a resolver that fails is rightly silent.
 - name: pekko-oldest-down
   on: pekko
   at: pekko
@@ -6,6 +8,10 @@
   description: the first Pekko node, which starts with the singletons, is down
   command: chaos node crash --kind kill --nodes ${first}
   settles: true
+  always: true
+  aims:
+    - { job: pekko, metric: "(?!.*(unreachable|reachability)).*" }
+    - { job: pekko, when: absent }
 - name: pekko-majority-down
   on: pekko-majority
   at: pekko
@@ -13,6 +19,10 @@
   description: most Pekko nodes are down at once
   command: chaos node crash --kind kill --nodes ${nodes}
   settles: true
+  always: true
+  aims:
+    - { job: pekko, metric: "(?!.*(unreachable|reachability)).*" }
+    - { job: pekko, when: absent }
   hurtsUsers: true
 - name: pekko-oldest-cut-off
   on: pekko
@@ -22,3 +32,7 @@
   description: the first Pekko node cannot reach the others
   command: chaos network partition --nodes ${first}
   settles: true
+  always: true
+  aims:
+    - { job: pekko, metric: "(?!.*(unreachable|reachability)).*" }
+    - { job: pekko, when: absent }
