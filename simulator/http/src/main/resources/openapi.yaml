@@ -2245,6 +2245,36 @@ paths:
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
 
+  /api/course/trainees/{trainee}/attempts/{attempt}:
+    parameters:
+      - { name: trainee, in: path, required: true, description: The trainee's name., schema: { type: string }, example: ada }
+      - { name: attempt, in: path, required: true, description: "The `id` of one of their attempts, as readiness lists them.", schema: { type: string }, example: k3v9x2m7qa }
+    get:
+      tags: [Drills]
+      operationId: getAttempt
+      summary: Get a result with its stored debrief
+      description: |
+        Needs no sandbox, and replays nothing. A trainee gets only their own attempts, and not the debrief of a
+        game day to which their link was withdrawn.
+      security: [{ server: [] }, { trainee: [] }]
+      responses:
+        "200":
+          description: The result.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [attempt]
+                properties:
+                  attempt: { $ref: "#/components/schemas/Attempt" }
+                  debrief: { $ref: "#/components/schemas/StoredDebrief" }
+                  complete: { type: boolean, description: "Whether the debrief has its `reference` and `postmortem`, which follow the score by two runs. Present with `debrief`." }
+                  sandbox: { type: string, description: ID of the sandbox in which it was played. Absent once that is deleted. }
+        "400": { $ref: "#/components/responses/BadRequest" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
   /api/course/readiness:
     get:
       tags: [Drills]
@@ -7812,6 +7842,7 @@ components:
           enum: [drill-start, cause, impact-start, impact-change, page, stakeholder, role, message, hint, finding, complication, change, failed-change, update, impact-end, resolved, record-end]
         who: { type: string, description: "Absent for the system, and if the author is unknown." }
         text: { type: string }
+        people: { type: array, items: { type: string }, description: "Only for a message in a stored debrief: its author, and whoever it gives a role." }
         notes: { type: array, items: { type: string }, description: "What the review adds, such as what was true at the time." }
     PostmortemMark:
       description: A part of the response that is worth discussing. It names no person.
@@ -8008,6 +8039,27 @@ components:
         seed: { type: integer }
         debrief: { type: array, items: { type: string }, description: Paragraphs that explain the cause. }
         path: { type: array, items: { $ref: "#/components/schemas/TypedLine" } }
+    StoredDebrief:
+      description: The debrief as it was when the drill ended. An abandoned attempt has none, nor has a result of version 1.2.0 or earlier.
+      type: object
+      required: [drill, seed, score, explanation, path]
+      properties:
+        drill:
+          type: object
+          required: [title, briefing]
+          properties:
+            title: { type: string }
+            briefing: { type: string }
+            name: { type: string, description: Absent for a game day outside the course. }
+            level: { type: integer }
+            runbook: { type: string }
+        seed: { type: integer }
+        score: { $ref: "#/components/schemas/Score" }
+        explanation: { type: array, items: { type: string }, description: Paragraphs that explain the cause. }
+        path: { type: array, items: { $ref: "#/components/schemas/TypedLine" }, description: The commands of the responders. }
+        reference: { type: array, items: { $ref: "#/components/schemas/TypedLine" }, description: The commands of the reference responder. }
+        postmortem: { $ref: "#/components/schemas/Postmortem" }
+        shortened: { type: boolean, description: "Present if long texts were cut, or the middle of long lists left out, to fit in 256 KiB." }
     TypedLine:
       type: object
       required: [at, who, line]
@@ -8174,7 +8226,8 @@ components:
               attempt: { $ref: "#/components/schemas/Attempt" }
               status: { $ref: "#/components/schemas/ReadinessStatus" }
               shows: { type: array, items: { type: string }, description: The skills that it has shown. }
-              sandbox: { type: string, description: ID of the sandbox with its debrief. Absent once that is deleted. }
+              sandbox: { type: string, description: ID of the sandbox in which it was played. Absent once that is deleted. }
+              hasDebrief: { type: boolean, description: Whether its debrief is stored with it. }
     Role: { type: string, enum: [trainee, trainer, admin] }
     Me:
       type: object
@@ -8208,6 +8261,16 @@ components:
         account: { $ref: "#/components/schemas/Person" }
         attempts: { type: array, items: { $ref: "#/components/schemas/Attempt" } }
         lessons: { type: array, items: { $ref: "#/components/schemas/FinishedLesson" } }
+        debriefs:
+          type: array
+          description: The stored debriefs in which the person has a part, without the names and the words of other people.
+          items:
+            type: object
+            required: [sandbox, entries]
+            properties:
+              sandbox: { type: string, description: ID of the sandbox in which the drill was played. }
+              entries: { type: array, items: { type: object, additionalProperties: true }, description: "The person's commands, claims, updates and messages." }
+              debrief: { $ref: "#/components/schemas/StoredDebrief" }
         sandboxes:
           type: object
           description: The records of the person by sandbox ID, such as `actions` and the `score` of their own drills.

@@ -72,7 +72,7 @@ class ReadinessIT {
   }
 
   @Test
-  void theLeadOpensTheDebriefOfAShownSkillWhileItsSandboxExists() {
+  void theLeadOpensTheDebriefOfAShownSkill() {
     String ada = server.person("ada", "trainee");
     String sandbox = play(ada, RESPONSE + "; status-update --impact none --status resolved Over");
     JsonNode report = server.get(lead, ALL);
@@ -88,12 +88,12 @@ class ReadinessIT {
         .isEqualTo(sandbox);
     assertThat(server.status(lead, "GET " + sandbox + "/drill/score", "")).isEqualTo(200);
     assertThat(train(ada).out())
-        .contains(
-            "ada: 1 of 1 skill shown", "not a certificate", sandbox.substring("/api".length()));
+        .contains("ada: 1 of 1 skill shown", "not a certificate", "/debrief?trainee=ada&attempt=");
 
     server.call(lead, "DELETE " + sandbox, "");
 
     assertThat(row("ada").at("/attempts/0").has("sandbox")).isFalse();
+    assertThat(row("ada").at("/attempts/0/hasDebrief").asBoolean()).isTrue();
     assertThat(row("ada").get("shown").asInt()).isOne();
   }
 

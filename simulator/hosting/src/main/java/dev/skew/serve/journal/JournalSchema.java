@@ -14,7 +14,7 @@ public final class JournalSchema {
    * Incremented with every change to the tables or their contents; {@code migration-N.sql} migrates
    * to version N.
    */
-  private static final int VERSION = 7;
+  private static final int VERSION = 8;
 
   private static final Pattern STATEMENT_END = Pattern.compile(";\\s*");
 

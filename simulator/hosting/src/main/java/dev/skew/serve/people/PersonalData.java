@@ -7,7 +7,10 @@ import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.SandboxProtocol;
 import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.team.DebriefStore;
+import dev.skew.serve.team.DebriefStore.Found;
 import dev.skew.serve.team.Team;
+import dev.skew.training.debrief.StoredDebrief;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.room.PersonNames;
@@ -28,7 +31,12 @@ import java.util.function.Function;
  * @param blocking runs the compaction of the journal
  */
 public record PersonalData(
-    People people, Sandboxes sandboxes, Team team, Database database, Executor blocking) {
+    People people,
+    Sandboxes sandboxes,
+    Team team,
+    DebriefStore debriefs,
+    Database database,
+    Executor blocking) {
 
   /**
    * What was erased.
@@ -96,7 +104,8 @@ public record PersonalData(
     CompletableFuture<Optional<Person>> account = people.get(name).toCompletableFuture();
     CompletableFuture<List<Attempt>> attempts = team.attempts(name).toCompletableFuture();
     CompletableFuture<Progress> progress = team.progress(name).toCompletableFuture();
-    return CompletableFuture.allOf(account, attempts, progress)
+    CompletableFuture<List<Found>> stored = debriefs.allOf(name).toCompletableFuture();
+    return CompletableFuture.allOf(account, attempts, progress, stored)
         .thenCompose(read -> inEachSandbox(entry -> records(entry.id(), name)))
         .thenApply(
             records ->
@@ -106,11 +115,21 @@ public record PersonalData(
                   json.putObjects("attempts", attempts.join(), (out, each) -> each.writeTo(out));
                   json.putObjects(
                       "lessons", progress.join().lessons(), (out, each) -> each.writeTo(out));
+                  json.putObjects("debriefs", stored.join(), (out, each) -> write(out, each, name));
                   JsonObject byId = json.putObject("sandboxes");
                   records.stream()
                       .filter(each -> !each.getValue().isEmpty())
                       .forEach(each -> byId.putRaw(each.getKey(), each.getValue()));
                 });
+  }
+
+  /** The export of one person has neither the names nor the words of the others. */
+  private static void write(JsonObject json, Found found, String name) {
+    StoredDebrief own = found.debrief().without(found.everyoneBut(name));
+    json.put("sandbox", found.id()).putRaw("entries", own.entriesOf(found.spellingsOf(name)));
+    if (found.isResultOf(name)) {
+      json.putRaw("debrief", own.json());
+    }
   }
 
   private CompletionStage<Map.Entry<String, String>> records(String id, String name) {
@@ -145,7 +164,10 @@ public record PersonalData(
             changes -> {
               int deleted = Collections.frequency(changes, Change.DELETED);
               int anonymized = Collections.frequency(changes, Change.ANONYMIZED);
-              return team.forget(name)
+              // A debrief that is being completed relies on coming after the sandboxes.
+              return debriefs
+                  .forget(name)
+                  .thenCompose(count -> team.forget(name))
                   .thenApply(attempts -> new Erased(hadAccount, attempts, deleted, anonymized));
             });
   }

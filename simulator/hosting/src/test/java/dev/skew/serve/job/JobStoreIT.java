@@ -66,7 +66,7 @@ class JobStoreIT {
     JournalSchema.prepare(journal);
     JournalSchema.prepare(journal);
 
-    assertThat(number(journal, "SELECT sum(version) FROM journal_version")).isEqualTo(7);
+    assertThat(number(journal, "SELECT sum(version) FROM journal_version")).isEqualTo(8);
     assertThat(number(journal, "SELECT sum(sequence_number) FROM event_journal")).isEqualTo(7);
   }
 

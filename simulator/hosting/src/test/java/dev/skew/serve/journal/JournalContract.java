@@ -115,11 +115,11 @@ abstract class JournalContract {
   void newerSchemaVersionIsRejected() throws Exception {
     JournalSettings settings = newDatabase();
     JournalSchema.prepare(settings);
-    execute(settings, "UPDATE journal_version SET version = 8");
+    execute(settings, "UPDATE journal_version SET version = 9");
 
     assertThatThrownBy(() -> JournalSchema.prepare(settings))
         .isInstanceOf(JournalException.class)
-        .hasMessageStartingWith(settings + ": created by a newer Skew (schema version 8;");
+        .hasMessageStartingWith(settings + ": created by a newer Skew (schema version 9;");
   }
 
   static void execute(JournalSettings settings, String statement) throws SQLException {

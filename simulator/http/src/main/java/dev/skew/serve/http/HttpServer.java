@@ -51,6 +51,7 @@ import dev.skew.serve.http.sandbox.RunbookEndpoints;
 import dev.skew.serve.http.sandbox.SandboxEndpoints;
 import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.sandbox.ShellEndpoints;
+import dev.skew.serve.http.sandbox.StoredDebriefEndpoints;
 import dev.skew.serve.http.sandbox.StoryEndpoints;
 import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
@@ -79,6 +80,7 @@ import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Pacer;
 import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.team.DebriefStore;
 import dev.skew.training.course.Course;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,6 +104,9 @@ public final class HttpServer {
   /** The time that in-flight requests get to complete at shutdown. */
   private static final Duration SHUTDOWN_GRACE = Duration.ofSeconds(5);
 
+  /** How often a server looks for debriefs that a failed server has left incomplete. */
+  private static final Duration DEBRIEF_RETRY = Duration.ofMinutes(5);
+
   private static final DispatcherSelector LONG_WORK =
       DispatcherSelector.fromConfig("skew.blocking-dispatcher");
 
@@ -114,6 +119,7 @@ public final class HttpServer {
   private final List<Endpoint> endpoints = new ArrayList<>();
   private final RequestRouter router;
   private final Attempts attempts;
+  private final Runnable resumeDebriefs;
   private final Tunings tunings;
   private final ClientSockets clients = new ClientSockets();
 
@@ -137,6 +143,7 @@ public final class HttpServer {
     this.scenarios = new ScenarioDirectory(Catalog.served(settings.scenarios()), project);
     this.factory = new SandboxFactory(sandboxes, settings.limits(), budget);
     this.attempts = new Attempts(archiver, settings.limits());
+    this.resumeDebriefs = () -> archiver.debriefs().resumeInterrupted(url);
     Streams streams = new Streams(settings.limits().streams());
     ServerMetrics metrics = new ServerMetrics(streams::count);
     ClusterPeers peers = new ClusterPeers(system, url);
@@ -161,12 +168,16 @@ public final class HttpServer {
   }
 
   private void addTraining(RunArchiver archiver, People people, Course course) {
+    DebriefStore debriefs = archiver.debriefs().store();
     endpoints.addAll(new CourseEndpoints(archiver, factory, course).all());
     endpoints.addAll(
-        new ReadinessEndpoints(archiver.team(), archiver.sandboxes(), people, course).all());
+        new ReadinessEndpoints(archiver.team(), archiver.sandboxes(), debriefs, people, course)
+            .all());
+    endpoints.addAll(
+        new StoredDebriefEndpoints(archiver.team(), archiver.sandboxes(), debriefs).all());
     endpoints.addAll(new LessonEndpoints(archiver, factory, course).all());
     endpoints.addAll(new TeamEndpoints(archiver.team(), scenarios).all());
-    endpoints.addAll(new RoomLinkEndpoints(people).all());
+    endpoints.addAll(new RoomLinkEndpoints(people, archiver.debriefs()).all());
     endpoints.addAll(new RoomEndpoints().all());
   }
 
@@ -212,7 +223,7 @@ public final class HttpServer {
     endpoints.addAll(new ForkEndpoints(factory, runner, blocking).all());
     endpoints.addAll(new StoryEndpoints(factory, blocking).all());
     endpoints.addAll(new DrillEndpoints(blocking).all(pacer));
-    endpoints.addAll(new DebriefEndpoints(scores, runner, blocking).all());
+    endpoints.addAll(new DebriefEndpoints(scores, scores.debriefs().replays()).all());
   }
 
   private TuningReader tuningReader() {
@@ -227,7 +238,12 @@ public final class HttpServer {
   private PersonalData personalData(RunArchiver archiver, Database database) {
     Executor own = system.dispatchers().lookup(DispatcherSelector.blocking());
     return new PersonalData(
-        new People(database, own), archiver.sandboxes(), archiver.team(), database, own);
+        new People(database, own),
+        archiver.sandboxes(),
+        archiver.team(),
+        archiver.debriefs().store(),
+        database,
+        own);
   }
 
   private ServerEndpoints serverEndpoints(
@@ -280,6 +296,10 @@ public final class HttpServer {
         .scheduler()
         .scheduleWithFixedDelay(
             interval, interval, attempts::abandonExpired, system.executionContext());
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            Duration.ZERO, DEBRIEF_RETRY, resumeDebriefs, system.executionContext());
     return Http.get(system)
         .newServerAt(settings.host(), settings.port())
         .withSettings(HttpConfiguration.settings(system, clients))

@@ -10,18 +10,23 @@ import dev.skew.serve.http.alertmanager.AlertmanagerClient;
 import dev.skew.serve.http.alertmanager.AlertmanagerPush;
 import dev.skew.serve.http.routing.HttpSettings;
 import dev.skew.serve.http.sandbox.CourseEndpoints;
+import dev.skew.serve.http.sandbox.DebriefKeeper;
+import dev.skew.serve.http.sandbox.DrillReplays;
 import dev.skew.serve.http.sandbox.RunArchiver;
 import dev.skew.serve.http.sandbox.RunbookDirectory;
 import dev.skew.serve.http.scenario.ProjectScenario;
+import dev.skew.serve.journal.Database;
 import dev.skew.serve.journal.JournalException;
 import dev.skew.serve.journal.JournalSchema;
 import dev.skew.serve.journal.JournalSettings;
 import dev.skew.serve.sandbox.AlertSink;
+import dev.skew.serve.sandbox.BudgetedRunner;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.LocalSandboxRegion;
 import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.SandboxRunFactory;
 import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.team.DebriefStore;
 import dev.skew.serve.team.Team;
 import dev.skew.serve.team.TeamLog;
 import dev.skew.serve.team.TrainingLog;
@@ -38,6 +43,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -103,26 +109,21 @@ public final class Server {
         system(
             Behaviors.setup(
                 context -> {
-                  CoordinatedShutdown shutdown = CoordinatedShutdown.get(context.getSystem());
+                  BooleanSupplier isStopping = isStopping(context.getSystem());
                   SandboxRunFactory runFactory =
                       new SandboxRunFactory(
                           Clock.systemUTC(),
                           runbooks,
                           alertSink(push, context),
-                          id ->
-                              archiverReady
-                                  .join()
-                                  .archiveFinished(
-                                      id, () -> shutdown.getShutdownReason().isPresent()),
+                          id -> archiverReady.join().archiveFinished(id, isStopping),
                           budget);
                   Team team = team(context, cluster.isPresent());
+                  Sandboxes sandboxes =
+                      cluster.isPresent()
+                          ? ShardedSandboxes.join(context, journal, url, runFactory)
+                          : localSandboxes(context, runFactory);
                   archiverReady.complete(
-                      new RunArchiver(
-                          cluster.isPresent()
-                              ? ShardedSandboxes.join(context, journal, url, runFactory)
-                              : localSandboxes(context, runFactory),
-                          team,
-                          blockingDispatcher(context)));
+                      archiver(context.getSystem(), sandboxes, team, journal, budget));
                   return Behaviors.empty();
                 }),
             cluster
@@ -145,11 +146,29 @@ public final class Server {
             });
   }
 
-  private static Executor blockingDispatcher(ActorContext<Void> context) {
-    return context
-        .getSystem()
-        .dispatchers()
-        .lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
+  private static RunArchiver archiver(
+      ActorSystem<?> system,
+      Sandboxes sandboxes,
+      Team team,
+      JournalSettings journal,
+      MemoryBudget budget) {
+    Executor longWork =
+        system.dispatchers().lookup(DispatcherSelector.fromConfig("skew.blocking-dispatcher"));
+    // A separate dispatcher, so that replays do not delay the reading of a stored debrief.
+    DebriefStore store =
+        new DebriefStore(
+            new Database(journal), system.dispatchers().lookup(DispatcherSelector.blocking()));
+    DrillReplays replays = new DrillReplays(new BudgetedRunner(budget), longWork);
+    return new RunArchiver(
+        sandboxes,
+        team,
+        new DebriefKeeper(sandboxes, store, replays, isStopping(system)),
+        longWork);
+  }
+
+  private static BooleanSupplier isStopping(ActorSystem<?> system) {
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+    return () -> shutdown.getShutdownReason().isPresent();
   }
 
   /** A journal file is not migrated while another server uses it. */

@@ -8,10 +8,12 @@ import com.typesafe.config.ConfigFactory;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpSettings;
+import dev.skew.serve.http.sandbox.IdleKeeper;
 import dev.skew.serve.http.sandbox.RunArchiver;
 import dev.skew.serve.sandbox.MemoryBudget;
 import dev.skew.serve.sandbox.Sandboxes;
 import dev.skew.serve.team.Team;
+import dev.skew.testkit.Poll;
 import dev.skew.training.course.Course;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -104,6 +106,7 @@ class ContractIT {
               new RunArchiver(
                   new Sandboxes(system.ignoreRef(), system.ignoreRef(), system.scheduler()),
                   new Team(system.ignoreRef(), system.ignoreRef(), system.scheduler()),
+                  IdleKeeper.of(system),
                   Runnable::run),
               "",
               HttpSettings.of(config.getConfig("skew")),
@@ -200,9 +203,21 @@ class ContractIT {
       case "/fit" -> withMetrics(call);
       case "/causes" -> withStart(call);
       case "/write-diagram" -> withWrite(call);
+      case "/{attempt}" -> withResult(call);
       case "/{trace}" -> withTrace(call);
       default -> call.method().equals("DELETE") ? withOwnResource(call) : call;
     };
+  }
+
+  private DocumentedCall withResult(DocumentedCall call) {
+    String id =
+        idOf(
+            "/api/course/attempts",
+            "{\"trainee\": \"ada\", \"drill\": \"member-down\", \"step\": \"1s\"}");
+    server.post("/api/sandboxes/" + id + "/shell", "{\"line\": \"finish\"}");
+    String path = "/api/course/trainees/ada/attempts/" + id;
+    Poll.until(() -> server.get(path).path("complete").asBoolean());
+    return new DocumentedCall(call.route(), call.method(), path, "", call.operation());
   }
 
   private DocumentedCall withWrite(DocumentedCall call) {

@@ -110,6 +110,8 @@ class PersonalDataIT {
     return Stream.of(
             "event_payload FROM event_journal",
             "snapshot_payload FROM snapshot",
+            "body FROM debrief",
+            "person FROM debrief_person",
             "name FROM person",
             "person || hash FROM person_token")
         .flatMap(

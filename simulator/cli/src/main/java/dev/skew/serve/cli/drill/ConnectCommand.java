@@ -225,7 +225,7 @@ public final class ConnectCommand extends CliCommand {
           new RemoteTraining(server.client(), false, step).start(hosted).sandbox();
       Debrief debrief = connection.play(sandbox, Optional.empty(), step, LocalTraining.ABANDONED);
       if (debrief != null) {
-        local.record(request, assignment, debrief.score());
+        local.record(request, assignment, debrief);
       }
       return debrief;
     }

@@ -42,8 +42,12 @@ record HostedDrill(RemoteSandbox server, String id, String invitation, String tr
 
   /** The address of a drill's page, without a token. */
   static String address(RemoteSandbox server, String id) {
-    return "%s/sandboxes/%s/drill"
-        .formatted(server.server().toString().replaceFirst("/+$", ""), id);
+    return page(server, "/sandboxes/" + id + "/drill");
+  }
+
+  /** The address of any page of the web UI. */
+  static String page(RemoteSandbox server, String path) {
+    return server.server().toString().replaceFirst("/+$", "") + path;
   }
 
   void printLinks(Console console) {

@@ -19,7 +19,7 @@ import dev.skew.training.readiness.Status;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Readiness in a terminal: people by skills, or the skills and attempts of one person. */
@@ -28,9 +28,9 @@ final class ReadinessDocument {
   private ReadinessDocument() {}
 
   /**
-   * @param debriefs the address of the debrief in a sandbox
+   * @param debriefs how to open the debrief of an attempt
    */
-  static Document of(Readiness report, UnaryOperator<String> debriefs) {
+  static Document of(Readiness report, Function<Entry, String> debriefs) {
     List<PersonReadiness> people = report.people();
     List<Block> blocks = new ArrayList<>();
     blocks.add(Paragraph.of(Readiness.NOTICE + " Dates are in UTC."));
@@ -73,7 +73,7 @@ final class ReadinessDocument {
         Text.of(person.drillFor(standing.skill())));
   }
 
-  private static Section attempts(PersonReadiness person, UnaryOperator<String> debriefs) {
+  private static Section attempts(PersonReadiness person, Function<Entry, String> debriefs) {
     return Section.of(
         "Attempts",
         Table.of(
@@ -83,7 +83,7 @@ final class ReadinessDocument {
             .unwrapped());
   }
 
-  private static Table.Row attempt(Entry entry, UnaryOperator<String> debriefs) {
+  private static Table.Row attempt(Entry entry, Function<Entry, String> debriefs) {
     Attempt attempt = entry.attempt();
     return Table.Row.of(
         Readiness.day(attempt.ended()),
@@ -92,7 +92,7 @@ final class ReadinessDocument {
         attempt.result(),
         entry.status().words()
             + (entry.shows().isEmpty() ? "" : ": " + String.join(", ", entry.shows())),
-        entry.sandbox().isEmpty() ? "not stored" : debriefs.apply(entry.sandbox()));
+        debriefs.apply(entry));
   }
 
   /** Explains the statuses that occur. */

@@ -7,7 +7,6 @@ import dev.skew.training.live.Training;
 import dev.skew.training.readiness.Readiness;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -40,13 +39,10 @@ final class ReadinessOptions {
    */
   void print(Training training, @Nullable String trainee, Console console) {
     Readiness report = training.readiness(trainee, Instant.now());
-    UnaryOperator<String> debriefs =
-        id ->
-            training instanceof RemoteTraining remote
-                ? HostedDrill.address(remote.server(), id)
-                : id;
     switch (Objects.requireNonNullElse(format, TableFormat.TEXT)) {
-      case TEXT -> console.print(ReadinessDocument.of(report, debriefs));
+      case TEXT ->
+          console.print(
+              ReadinessDocument.of(report, entry -> DebriefOption.wayTo(entry, training)));
       case JSON -> console.printJson(report::writeTo);
       case CSV -> console.out().print(report.csv());
     }

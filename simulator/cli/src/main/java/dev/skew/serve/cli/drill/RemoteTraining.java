@@ -1,19 +1,23 @@
 package dev.skew.serve.cli.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreReader;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.people.People;
+import dev.skew.training.debrief.StoredDebrief;
 import dev.skew.training.live.Training;
 import dev.skew.training.live.Training.Debrief;
+import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
 import dev.skew.training.progress.Syllabus;
+import dev.skew.training.readiness.PersonReadiness;
 import dev.skew.training.readiness.Readiness;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +62,40 @@ record RemoteTraining(RemoteSandbox server, boolean mayAbandon, @Nullable String
   public Readiness readiness(@Nullable String trainee, Instant now) {
     String person = trainee == null ? "" : "/" + RemoteSandbox.segment(trainee);
     return Readiness.read(server.get("/api/course/readiness" + person));
+  }
+
+  @Override
+  public List<Attempt> attempts(String trainee) {
+    return readiness(trainee, Instant.now()).people().stream()
+        .flatMap(person -> person.attempts().stream())
+        .map(PersonReadiness.Entry::attempt)
+        .toList();
+  }
+
+  @Override
+  public Optional<StoredDebrief> debriefOf(Attempt attempt) {
+    return StoredDebrief.read(result(attempt).path("debrief").toString());
+  }
+
+  /** The page of the sandbox in which an attempt was played, if that still exists. */
+  Optional<String> sandboxOf(Attempt attempt) {
+    return Optional.ofNullable(result(attempt).path("sandbox").textValue())
+        .map(id -> HostedDrill.address(server, id));
+  }
+
+  /** The page of a stored debrief in the web UI. */
+  String pageOf(Attempt attempt) {
+    return HostedDrill.page(
+        server,
+        "/debrief?trainee=%s&attempt=%s"
+            .formatted(URLEncoder.encode(attempt.trainee(), StandardCharsets.UTF_8), attempt.id()));
+  }
+
+  private JsonNode result(Attempt attempt) {
+    return server.get(
+        "/api/course/trainees/%s/attempts/%s"
+            .formatted(
+                RemoteSandbox.segment(attempt.trainee()), RemoteSandbox.segment(attempt.id())));
   }
 
   @Override
@@ -118,19 +156,8 @@ record RemoteTraining(RemoteSandbox server, boolean mayAbandon, @Nullable String
         drill.at("/course/seed").asLong(),
         score,
         drill.at("/course/debrief").valueStream().map(JsonNode::asText).toList(),
-        commands(drill.at("/course/path")),
-        commands(sandbox.get("/drill/reference").path("path")));
-  }
-
-  private static List<DrillScript.ShellLine> commands(JsonNode path) {
-    return path.valueStream().map(RemoteTraining::readCommand).toList();
-  }
-
-  private static DrillScript.ShellLine readCommand(JsonNode json) {
-    return new DrillScript.ShellLine(
-        Math.round(json.path("at").asDouble() * 1e9),
-        json.path("who").asText(),
-        json.path("line").asText());
+        StoredDebrief.readLines(drill.at("/course/path")),
+        StoredDebrief.readLines(sandbox.get("/drill/reference").path("path")));
   }
 
   record Hosted(RemoteSandbox sandbox, RemoteShell session, String briefing, String remedy)

@@ -60,7 +60,9 @@ import picocli.CommandLine.Parameters;
     line = "skew train github-2023")
 @OptionGroup(title = "Everyday options", names = "--list --surprise --seed")
 @OptionGroup(title = "Generated incidents", names = "--fault --save --no-project")
-@OptionGroup(title = "Progress", names = "--trainee --progress --overview --readiness --format")
+@OptionGroup(
+    title = "Progress",
+    names = "--trainee --progress --overview --readiness --format --debrief")
 @OptionGroup(title = "On a Skew server", names = "--server --token --abandon")
 public final class TrainCommand extends CliCommand {
 
@@ -108,6 +110,7 @@ public final class TrainCommand extends CliCommand {
   @Mixin private TraineeOptions trainee = new TraineeOptions();
 
   @Mixin private ReadinessOptions readiness = new ReadinessOptions();
+  @Mixin private DebriefOption stored = new DebriefOption();
   @Mixin private MonitoringOptions monitoring = new MonitoringOptions();
 
   @Mixin private ProjectOption project = new ProjectOption();
@@ -132,6 +135,9 @@ public final class TrainCommand extends CliCommand {
     monitoring.requireAbsent("a course has its own rules, routing and profile");
     String name = drillName(source);
     Training training = openTraining(source);
+    if (stored.isWanted()) {
+      return stored.print(training, trainee.name(training), console);
+    }
     if (source == null && !server.isGiven()) {
       project
           .findValid(services)
@@ -179,25 +185,36 @@ public final class TrainCommand extends CliCommand {
   private @Nullable String drillName(@Nullable Path source) {
     String name =
         arguments.size() > (source == null ? 0 : 1) ? arguments.get(arguments.size() - 1) : null;
-    if (Stream.of(name != null, isSurprise, showsList, showsOverview, readiness.isWanted())
+    if (Stream.of(
+                name != null,
+                isSurprise,
+                showsList,
+                showsOverview,
+                readiness.isWanted(),
+                stored.isWanted())
             .filter(each -> each)
             .count()
         > 1) {
       throw new BadInputException(
-          "specify only one of DRILL, --surprise, --list, --overview and --readiness");
+          "specify only one of DRILL, --surprise, --list, --overview, --readiness and --debrief");
     }
     return name;
   }
 
   private boolean needsCourse() {
-    return isSurprise || showsList || showsOverview || readiness.isWanted() || server.hasToken();
+    return isSurprise
+        || showsList
+        || showsOverview
+        || readiness.isWanted()
+        || stored.isWanted()
+        || server.hasToken();
   }
 
   private int generate(Path source, String givenMonitoring) throws IOException {
     if (arguments.size() > 1 || needsCourse()) {
       throw new BadInputException(
           source
-              + " is a scenario, not a course; remove DRILL, --surprise, --list, --overview, --readiness and --token");
+              + " is a scenario, not a course; remove DRILL, --surprise, --list, --overview, --readiness, --debrief and --token");
     }
 
     IncidentSource incidents = IncidentSource.read(source, null, monitoring.overrides(), console);

@@ -33,6 +33,7 @@ public final class WebUi {
       List.of(
           "/",
           "/course",
+          "/debrief",
           "/scenarios",
           "/system",
           "/editor",

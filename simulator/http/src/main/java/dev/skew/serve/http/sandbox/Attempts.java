@@ -39,6 +39,12 @@ public final class Attempts {
         .summary(id)
         .thenCompose(
             summary -> {
+              if (summary.isScored() && summary.training() != null) {
+                return archiver
+                    .debriefs()
+                    .startReplays(id)
+                    .thenCompose(any -> sandboxes.delete(id));
+              }
               if (summary.abandonment(id).isEmpty()) {
                 return sandboxes.delete(id);
               }

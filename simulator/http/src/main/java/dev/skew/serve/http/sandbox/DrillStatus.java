@@ -4,7 +4,6 @@ import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.drill.Claim;
 import dev.skew.rehearse.drill.Communication;
 import dev.skew.rehearse.drill.DrillLog;
-import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Drills;
 import dev.skew.rehearse.drill.Hints.Hint;
 import dev.skew.rehearse.drill.RecordedResponses;
@@ -16,6 +15,7 @@ import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.ResponderActivity;
 import dev.skew.serve.sandbox.SandboxDefinition;
 import dev.skew.serve.sandbox.SandboxRun;
+import dev.skew.training.debrief.StoredDebrief;
 import dev.skew.training.progress.Briefing;
 import java.util.List;
 import java.util.OptionalLong;
@@ -65,7 +65,7 @@ final class DrillStatus {
       course
           .put("seed", plan.seed())
           .put("debrief", debrief(run))
-          .putObjects("path", log.typed(), DrillStatus::writeCommand);
+          .putObjects("path", log.typed(), StoredDebrief::writeLine);
     }
   }
 
@@ -87,9 +87,5 @@ final class DrillStatus {
     return training.isSurprise() && !revealsSurprise
         ? Briefing.SURPRISE
         : Briefing.of(scenario, run.checklists().runbooks());
-  }
-
-  static void writeCommand(JsonObject json, DrillScript.ShellLine typed) {
-    json.putSeconds("at", typed.atNanos()).put("who", typed.who()).put("line", typed.line());
   }
 }

@@ -25,10 +25,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** Scores a finished sandbox once and stores the result, so that no upgrade changes its medals. */
-public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
+public record FinalScores(
+    Sandboxes sandboxes, Team team, DebriefKeeper debriefs, Executor blocking) {
 
   public FinalScores(RunArchiver archiver) {
-    this(archiver.sandboxes(), archiver.team(), archiver.blocking());
+    this(archiver.sandboxes(), archiver.team(), archiver.debriefs(), archiver.blocking());
   }
 
   /** The final score as JSON; empty while the run continues. */
@@ -48,10 +49,20 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
                 score.isPresent()
                     ? addAttempts(id, sandbox, score.get())
                         .thenCompose(added -> store(id, sandbox, score.get()))
+                        .thenCompose(kept -> withReplaysStarted(id, sandbox, kept))
                     : CompletableFuture.completedFuture(score));
   }
 
-  /** Comes before the score is stored: after a crash between the two, both are repeated. */
+  private <T> CompletionStage<T> withReplaysStarted(String id, Description sandbox, T score) {
+    return sandbox.plan().training() == null
+        ? CompletableFuture.completedStage(score)
+        : debriefs.startReplays(id).thenApply(isStarted -> score);
+  }
+
+  /**
+   * Stores the debrief, and then the attempts. Both come before the score is stored: after a crash
+   * between any two of these writes, all are repeated.
+   */
   private CompletionStage<?> addAttempts(String id, Description sandbox, String score) {
     AttemptSettings training = sandbox.plan().training();
     if (training == null) {
@@ -65,6 +76,8 @@ public record FinalScores(Sandboxes sandboxes, Team team, Executor blocking) {
                 Attempt.of(
                     id, training.trainee(), training.course(), drill, sandbox.plan().seed(), json))
         .thenCombine(namesInProgress(sandbox.activity().team()), training::credit)
+        .thenCompose(
+            attempts -> debriefs.add(id, sandbox, score, attempts).thenApply(added -> attempts))
         .thenCompose(attempts -> Sandboxes.atOnce(attempts, each -> team.add(each)));
   }
 

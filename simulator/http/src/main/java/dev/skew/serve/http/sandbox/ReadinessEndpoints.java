@@ -8,6 +8,7 @@ import dev.skew.serve.people.People;
 import dev.skew.serve.people.PersonRole;
 import dev.skew.serve.sandbox.Directory;
 import dev.skew.serve.sandbox.Sandboxes;
+import dev.skew.serve.team.DebriefStore;
 import dev.skew.serve.team.Team;
 import dev.skew.training.course.Course;
 import dev.skew.training.progress.Progress;
@@ -22,7 +23,8 @@ import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** The skills that people have shown. A trainee gets only their own row. */
-public record ReadinessEndpoints(Team team, Sandboxes sandboxes, People people, Course course) {
+public record ReadinessEndpoints(
+    Team team, Sandboxes sandboxes, DebriefStore debriefs, People people, Course course) {
 
   public List<Endpoint> all() {
     return List.of(
@@ -59,6 +61,8 @@ public record ReadinessEndpoints(Team team, Sandboxes sandboxes, People people, 
   private CompletionStage<HttpResponse> respond(Call call, CompletionStage<List<Progress>> rows) {
     boolean wantsCsv = call.header("Accept").orElse("").contains("text/csv");
     return rows.thenCombine(sandboxes.list(), this::assess)
+        .thenCombine(
+            debriefs.ids(), (report, ids) -> report.withDebriefs(it -> ids.contains(it.sandbox())))
         .thenCompose(
             report ->
                 wantsCsv

@@ -17,15 +17,28 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
 /** Endpoints that issue and withdraw the links to a drill: invitations, and personal links. */
-public record RoomLinkEndpoints(People people) {
+public record RoomLinkEndpoints(People people, DebriefKeeper debriefs) {
 
   public List<Endpoint> all() {
     String drill = "/api/sandboxes/{id}/drill";
     return List.of(
         Access.TRAINER.post(drill + "/invitations", this::invite),
         Access.TRAINER.delete(drill + "/invitations", call -> withdraw(call, "")),
-        Access.ON_CALL.post(drill + "/participants", JoinBody.class, this::join),
-        Access.TRAINER.delete(drill + "/links", call -> withdraw(call, participantIn(call))));
+        Access.ON_CALL.post(
+            drill + "/participants",
+            JoinBody.class,
+            (call, body) -> inDebriefToo(call, join(call, body))),
+        Access.TRAINER.delete(
+            drill + "/links", call -> inDebriefToo(call, withdraw(call, participantIn(call)))));
+  }
+
+  /** Only a trainer withdraws the links of a participant, or undoes that with a new link. */
+  private CompletionStage<HttpResponse> inDebriefToo(
+      Call call, CompletionStage<HttpResponse> change) {
+    return call.isTrainer()
+        ? change.thenCompose(
+            response -> debriefs.followWithdrawals(call.id()).thenApply(any -> response))
+        : change;
   }
 
   private CompletionStage<HttpResponse> invite(Call call) {

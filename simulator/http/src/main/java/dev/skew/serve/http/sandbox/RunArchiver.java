@@ -35,7 +35,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param blocking runs scoring
  */
-public record RunArchiver(Sandboxes sandboxes, Team team, Executor blocking) {
+public record RunArchiver(
+    Sandboxes sandboxes, Team team, DebriefKeeper debriefs, Executor blocking) {
 
   private static final Logger LOG = LoggerFactory.getLogger(RunArchiver.class);
 

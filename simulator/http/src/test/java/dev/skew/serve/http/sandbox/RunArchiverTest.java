@@ -23,10 +23,12 @@ class RunArchiverTest {
   void warnsOfAFailureUnlessTheSandboxIsGoneOrTheServerIsStopping() {
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "keeper");
     ActorRef<Object> stopped = system.systemActorOf(Behaviors.empty(), "stopped", Props.empty());
+    DebriefKeeper debriefs = IdleKeeper.of(system);
     RunArchiver archiver =
         new RunArchiver(
             new Sandboxes(stopped.narrow(), stopped.narrow(), system.scheduler()),
             new Team(stopped.narrow(), stopped.narrow(), system.scheduler()),
+            debriefs,
             Runnable::run);
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().join();

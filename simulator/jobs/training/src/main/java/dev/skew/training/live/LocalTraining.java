@@ -2,14 +2,16 @@ package dev.skew.training.live;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
-import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreJson;
+import dev.skew.runs.file.OutputException;
 import dev.skew.runs.input.BadInputException;
 import dev.skew.runs.input.InputMessages;
 import dev.skew.training.DrillReport;
 import dev.skew.training.DrillRequest;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
+import dev.skew.training.debrief.DebriefDirectory;
+import dev.skew.training.debrief.StoredDebrief;
 import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.AttemptRequest;
@@ -23,9 +25,12 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -38,6 +43,7 @@ public final class LocalTraining implements Training {
 
   private final Course course;
   private final ProgressFile file;
+  private final DebriefDirectory debriefs;
   private final InputMessages messages;
   private final LongSupplier wallNanos;
   private final boolean isInteractive;
@@ -51,6 +57,7 @@ public final class LocalTraining implements Training {
       boolean isInteractive) {
     this.course = course;
     this.file = file;
+    this.debriefs = DebriefDirectory.beside(file);
     this.messages = messages;
     this.wallNanos = wallNanos;
     this.isInteractive = isInteractive;
@@ -74,7 +81,23 @@ public final class LocalTraining implements Training {
   @Override
   public Readiness readiness(@Nullable String trainee, Instant now) {
     return Readiness.of(
-        course, trainee == null ? trainees() : List.of(progress(trainee)), Set.of(), now);
+            course, trainee == null ? trainees() : List.of(progress(trainee)), Set.of(), now)
+        .withDebriefs(each -> debriefs.has(each.id()));
+  }
+
+  /** Includes other courses, because a generated incident has none that a user could name. */
+  @Override
+  public List<Attempt> attempts(String trainee) {
+    List<Attempt> all =
+        new ArrayList<>(read().getOrDefault(trainee, Progress.none(trainee)).history());
+    all.removeIf(Attempt::isPractice);
+    Collections.reverse(all);
+    return all;
+  }
+
+  @Override
+  public Optional<StoredDebrief> debriefOf(Attempt attempt) {
+    return debriefs.get(attempt.id());
   }
 
   private Map<String, Progress> read() {
@@ -163,14 +186,19 @@ public final class LocalTraining implements Training {
     }
   }
 
-  /** Records an attempt if it counts. A failed write only warns, so that the debrief follows. */
-  public void record(AttemptRequest request, Assignment played, Score score) {
+  /** Records an attempt with its debrief, if it counts. A failed write only warns. */
+  public void record(AttemptRequest request, Assignment played, Debrief debrief) {
+    record(Attempt.freshId(), request, played, debrief);
+  }
+
+  /** The debrief comes first, so that no crash leaves a result without one. */
+  private void record(String id, AttemptRequest request, Assignment played, Debrief debrief) {
     if (!request.countsTowardProgress()) {
       return;
     }
+    keep(id, debrief);
     try {
-      JsonNode json = JsonText.tree(out -> ScoreJson.write(out, score));
-      String id = Attempt.freshId();
+      JsonNode json = JsonText.tree(out -> ScoreJson.write(out, debrief.score()));
       file.add(
           Attempt.of(
               id,
@@ -181,6 +209,14 @@ public final class LocalTraining implements Training {
               json));
     } catch (IOException e) {
       messages.warn(problem(file, "write", e));
+    }
+  }
+
+  private void keep(String attempt, Debrief debrief) {
+    try {
+      debriefs.put(attempt, debrief.stored());
+    } catch (OutputException e) {
+      messages.warn("the debrief is not stored: " + e.getMessage());
     }
   }
 
@@ -227,14 +263,22 @@ public final class LocalTraining implements Training {
     @Override
     public Debrief debrief() {
       DrillReport report = live.finish();
-      record(request, assignment, report.score());
-      return new Debrief(
-          Briefing.of(assignment.drill(), /* isSurprise= */ false),
-          assignment.seed(),
-          report.score(),
-          report.explanation(),
-          report.played().path(),
-          report.referencePath());
+      Debrief scored =
+          new Debrief(
+              Briefing.of(assignment.drill(), /* isSurprise= */ false),
+              assignment.seed(),
+              report.score(),
+              report.explanation(),
+              report.played().path(),
+              List.of());
+      String id = Attempt.freshId();
+      record(id, request, assignment, scored);
+      // The reference response takes another run, whose interruption must not lose the result.
+      Debrief whole = scored.withReference(report.referencePath());
+      if (debriefs.has(id)) {
+        keep(id, whole);
+      }
+      return whole;
     }
 
     @Override

@@ -1,10 +1,14 @@
 package dev.skew.training.live;
 
+import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.drill.DrillScript;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.drill.ScoreJson;
+import dev.skew.training.debrief.StoredDebrief;
 import dev.skew.training.lesson.LessonMove;
 import dev.skew.training.lesson.LessonStatus;
+import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.AttemptRequest;
 import dev.skew.training.progress.Briefing;
 import dev.skew.training.progress.Progress;
@@ -68,6 +72,12 @@ public interface Training {
    */
   Readiness readiness(@Nullable String trainee, Instant now);
 
+  /** The results of a trainee, the latest first. */
+  List<Attempt> attempts(String trainee);
+
+  /** The debrief that was stored with a result; empty if there is none. */
+  Optional<StoredDebrief> debriefOf(Attempt attempt);
+
   Drill start(AttemptRequest request);
 
   OpenLesson startLesson(String trainee, String lesson);
@@ -86,6 +96,26 @@ public interface Training {
       List<String> explanation,
       List<DrillScript.ShellLine> path,
       List<DrillScript.ShellLine> reference) {
+
+    public static Debrief of(StoredDebrief stored) {
+      return new Debrief(
+          stored.drill(),
+          stored.seed(),
+          stored.score(),
+          stored.explanation(),
+          stored.path(),
+          stored.reference());
+    }
+
+    /** The form in which it is stored. */
+    StoredDebrief stored() {
+      String json = JsonText.object(out -> ScoreJson.write(out, score));
+      return StoredDebrief.of(drill, seed, json, explanation, path).withReference(reference);
+    }
+
+    Debrief withReference(List<DrillScript.ShellLine> commands) {
+      return new Debrief(drill, seed, score, explanation, path, commands);
+    }
 
     public boolean passes() {
       return score.medal() != Medal.FAIL;

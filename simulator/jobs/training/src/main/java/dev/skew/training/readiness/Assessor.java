@@ -128,7 +128,12 @@ final class Assessor {
       status = concerned.isEmpty() ? Status.NO_SKILL : Status.NO_UPDATE;
     }
     String sandbox = judged.attempt().sandbox();
-    return new Entry(judged.attempt(), status, shows, sandboxes.contains(sandbox) ? sandbox : "");
+    return new Entry(
+        judged.attempt(),
+        status,
+        shows,
+        sandboxes.contains(sandbox) ? sandbox : "",
+        /* hasDebrief= */ false);
   }
 
   private Standing standing(Skill skill) {

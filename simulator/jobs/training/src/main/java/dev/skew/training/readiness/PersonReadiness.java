@@ -6,6 +6,7 @@ import dev.skew.training.progress.Attempt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,16 +73,24 @@ public record PersonReadiness(
    * An attempt, with what it counts as.
    *
    * @param shows the names of the skills that it has shown
-   * @param sandbox the ID of the sandbox with its debrief; empty if that is not stored
+   * @param sandbox the ID of the sandbox in which it was played; empty if that is not stored
+   * @param hasDebrief whether its debrief is stored with it
    */
-  public record Entry(Attempt attempt, Status status, List<String> shows, String sandbox) {
+  public record Entry(
+      Attempt attempt, Status status, List<String> shows, String sandbox, boolean hasDebrief) {
 
     public Entry {
       shows = List.copyOf(shows);
     }
 
+    private Entry withDebrief(Predicate<Attempt> isStored) {
+      return new Entry(
+          attempt, status, shows, sandbox, !attempt.isAbandoned() && isStored.test(attempt));
+    }
+
     private void writeTo(JsonObject json) {
       attempt.writeTo(json.putObject("attempt"));
+      json.put("hasDebrief", hasDebrief);
       json.put("status", status.label()).put("shows", shows).putUnlessEmpty("sandbox", sandbox);
     }
 
@@ -90,7 +99,8 @@ public record PersonReadiness(
           Attempt.read(json.path("attempt")),
           Status.read(json.path("status")),
           json.path("shows").valueStream().map(JsonNode::asText).toList(),
-          json.path("sandbox").asText(""));
+          json.path("sandbox").asText(""),
+          json.path("hasDebrief").asBoolean());
     }
   }
 
@@ -98,6 +108,11 @@ public record PersonReadiness(
     skills = List.copyOf(skills);
     next = List.copyOf(next);
     attempts = List.copyOf(attempts);
+  }
+
+  PersonReadiness withDebriefs(Predicate<Attempt> isStored) {
+    return new PersonReadiness(
+        trainee, skills, next, attempts.stream().map(each -> each.withDebrief(isStored)).toList());
   }
 
   /** The drill that the advice names for a skill; empty if it names none. */

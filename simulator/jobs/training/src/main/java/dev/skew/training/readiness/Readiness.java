@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * People by the skills of a course.
@@ -93,6 +94,16 @@ public record Readiness(
             .sorted(Comparator.comparing(Progress::trainee, String.CASE_INSENSITIVE_ORDER))
             .map(each -> new Assessor(course, skills, each.in(course.name()), now).row(sandboxes))
             .toList());
+  }
+
+  /** The same report, which says of each attempt whether its debrief is stored. */
+  public Readiness withDebriefs(Predicate<Attempt> isStored) {
+    return new Readiness(
+        title,
+        asOf,
+        namesSkills,
+        skills,
+        people.stream().map(each -> each.withDebriefs(isStored)).toList());
   }
 
   /** Reads what {@link #writeTo} writes. */
