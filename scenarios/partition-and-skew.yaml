@@ -34,6 +34,8 @@ workloads:
     stop: 230s
 
 timeline:
+  - at: 0s
+    text: "A client uses two databases: etcd on five servers, and a store on three"
   - id: partition
     at: 20s
     for: 90s
@@ -42,19 +44,29 @@ timeline:
     command: chaos network partition --nodes leader
   - after: partition
     when: { event: role-changed, where: { role: leader } }
-    text: The other four have a quorum, and elect a new leader
+    text: The other four are a majority, so they elect a new leader
+  - after: partition
+    delay: 15s
+    text: Some requests fail, but etcd loses no write
+    expect:
+      - { measure: write-availability, workload: config, comparator: at-most, value: 95%, end: 75s }
+      - { measure: acknowledged-writes-lost, workload: config, comparator: equal, value: 0 }
   - id: skew
     at: 2m
     role: fault
-    text: A clock of the store jumps five minutes ahead
+    text: One store server's clock jumps five minutes ahead
     nodes: store-1
     command: systemctl stop ntp && date -s '+5 minutes'
   - after: skew
+    delay: 10s
+    text: The latest timestamp wins, so its writes hide newer ones
+    expect: { measure: causality-reversed, comparator: at-least, value: 1 }
+  - after: skew
     delay: 30s
-    text: No request fails, but the writes of that node hide later ones
+    text: Every write is answered with OK, yet some are lost
     expect:
       - { measure: write-availability, workload: profiles, comparator: equal, value: 100% }
-      - { measure: causality-reversed, comparator: at-least, value: 1 }
+      - { measure: acknowledged-writes-lost, workload: profiles, comparator: at-least, value: 1 }
 
 expect:
   - alert: MemberWithoutLeader

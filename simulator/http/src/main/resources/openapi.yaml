@@ -2934,6 +2934,49 @@ paths:
         "409": { $ref: "#/components/responses/Conflict" }
         "429": { $ref: "#/components/responses/TooMany" }
 
+  /api/sandboxes/{id}/effects:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [History]
+      operationId: listEffects
+      summary: Follow what users experience
+      description: |
+        Failed requests, lost writes and clock errors up to the current time, as the simulation knows them. No metric has these values.
+        The on-call token works only after the run has ended.
+      security: [{ trainer: [] }, { onCall: [] }]
+      responses:
+        "200":
+          description: About 120 samples at most, at least 5 s apart, and a last one at the current time.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [samples]
+                properties:
+                  samples: { type: array, items: { $ref: "#/components/schemas/EffectSample" } }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+
+  /api/sandboxes/{id}/summary:
+    parameters: [{ $ref: "#/components/parameters/id" }]
+    get:
+      tags: [History]
+      operationId: getRunSummary
+      summary: Get the summary of a run that has ended
+      description: The sections that `skew run` prints in a terminal, with the pages of the sandbox's own rules and routing.
+      security: [{ trainer: [] }, { onCall: [] }]
+      responses:
+        "200":
+          description: What users lost, what happened, and who was paged.
+          content:
+            application/json:
+              schema: { $ref: "#/components/schemas/RunSummary" }
+        "401": { $ref: "#/components/responses/Unauthorized" }
+        "403": { $ref: "#/components/responses/Forbidden" }
+        "404": { $ref: "#/components/responses/NotFound" }
+        "409": { $ref: "#/components/responses/Conflict" }
+
   /api/sandboxes/{id}/story:
     parameters: [{ $ref: "#/components/parameters/id" }]
     get:
@@ -5298,13 +5341,14 @@ components:
         code: { type: string, description: "Identifies an error that a client may treat specially: `nothing-to-audit`." }
     Scenario:
       type: object
-      required: [name, kind, teaches, description, durationSeconds, nodes]
+      required: [name, kind, title, teaches, description, durationSeconds, nodes]
       properties:
         name: { type: string, examples: [truth-crisis, incidents/github-2018] }
         kind:
           type: string
           description: The scenario's subdirectory; `drills` or `faults` for top-level scenarios.
           examples: [drills, faults, incidents, calibration]
+        title: { type: string, description: "The title of its drill, the first sentence of its description, or else its name." }
         teaches: { type: string, description: Learning objective. }
         description: { type: string }
         durationSeconds: { $ref: "#/components/schemas/Seconds" }
@@ -8346,6 +8390,7 @@ components:
             The point at which the run diverged from its stored history. Other responses for the sandbox
             carry the same text in the `X-Skew-Divergence` header.
         scenario: { type: string, description: Trainer only. }
+        title: { type: string, description: The title of the scenario. Trainer only. }
         seed: { type: integer, description: Trainer only. }
         story: { type: boolean, description: Whether its timeline is written as steps. Trainer only. }
         endSeconds: { type: number, description: End time of the run. Trainer only. }
@@ -8967,6 +9012,55 @@ components:
               name: { type: string, description: Without the dashes. }
               value: { type: string, description: "A placeholder such as `NODES`, or the choices separated by `|`; empty for a switch." }
               help: { type: string }
+    EffectSample:
+      type: object
+      required: [at]
+      properties:
+        at: { $ref: "#/components/schemas/Seconds" }
+        failedShare: { type: number, description: "The fraction of the requests since the previous sample that failed. A request counts once it completes, at the time of its start. Absent without requests." }
+        lostWrites: { type: integer, description: "Acknowledged writes that were lost up to this time, and have not come back. Absent if no checker follows the writes." }
+        clock:
+          type: object
+          description: The server whose clock is furthest from the true time.
+          required: [node, offsetSeconds]
+          properties:
+            node: { type: string }
+            offsetSeconds: { type: number, description: Positive if the clock is ahead. }
+    RunSummary:
+      type: object
+      required: [title, headline, harmed, lostWrites, lostUpdates, losses, events, pages]
+      properties:
+        title: { type: string, description: The title of the scenario. }
+        headline: { type: string, examples: [65 acknowledged writes were lost] }
+        harmed: { type: boolean, description: Whether the run shows harm to users. }
+        takeaway: { type: string, description: "What the scenario teaches. Absent unless the run has passed without any command or omission." }
+        lostWrites: { type: integer, description: The acknowledged writes that are known to be lost. }
+        lostUpdates: { type: integer, description: The acknowledged updates that are known to be lost. }
+        losses: { $ref: "#/components/schemas/SummaryPart" }
+        events: { $ref: "#/components/schemas/SummaryPart" }
+        pages: { $ref: "#/components/schemas/SummaryPart" }
+        lesson:
+          type: object
+          description: "The lesson of the course on the run's loss or fault, if there is one."
+          required: [name, title, summary]
+          properties:
+            name: { type: string }
+            title: { type: string }
+            summary: { type: string }
+    SummaryPart:
+      type: object
+      required: [title, rows, notes]
+      properties:
+        title: { type: string, examples: [Who was paged] }
+        rows:
+          type: array
+          items:
+            type: object
+            required: [label, text]
+            properties:
+              label: { type: string, description: A time or a period; may be empty. }
+              text: { type: string }
+        notes: { type: array, items: { type: string } }
     StoryStep:
       type: object
       description: A step of an incident in a sandbox.
@@ -8977,6 +9071,7 @@ components:
         text: { type: string }
         command: { type: string, description: Empty if it has none. }
         recorded: { type: [string, "null"], description: Its time in the postmortem; null if that is not known. }
+        recordedIsStated: { type: boolean, description: "Whether the scenario states `recorded`. Otherwise it follows from `start` and `at`." }
         at: { type: [number, "null"], description: "The virtual time at which it happened or is due; null if it has none." }
         status:
           enum: [waiting, checking, omitted, scripted, emerged, unchanged, missed, not-checked]

@@ -23,10 +23,21 @@ public final class ClientTraffic {
   private static final int EXACT_SAMPLES = 4096;
 
   private final long intervalNanos;
+  private final boolean keepsLatencies;
   private final Series reads = new Series();
   private final Series writes = new Series();
 
   public ClientTraffic(long durationNanos) {
+    this(durationNanos, /* keepsLatencies= */ true);
+  }
+
+  /** Counts requests only, so that its size does not grow with the traffic. */
+  public static ClientTraffic withoutLatencies(long durationNanos) {
+    return new ClientTraffic(durationNanos, /* keepsLatencies= */ false);
+  }
+
+  private ClientTraffic(long durationNanos, boolean keepsLatencies) {
+    this.keepsLatencies = keepsLatencies;
     this.intervalNanos = Math.max(1, (durationNanos + INTERVALS - 1) / INTERVALS);
   }
 
@@ -42,7 +53,7 @@ public final class ClientTraffic {
     if (OperationMeters.isServed(invocation, completion)) {
       series.succeeded[interval]++;
     }
-    if (completion.outcome() == Outcome.OK) {
+    if (keepsLatencies && completion.outcome() == Outcome.OK) {
       series.latencies.get(interval).add(completion.atNanos() - invocation.invokedNanos());
     }
   }

@@ -2,10 +2,7 @@ package dev.skew.serve.sandbox;
 
 import dev.skew.kernel.TraceEvent;
 import dev.skew.kernel.TraceListener;
-import dev.skew.observe.alert.AlertState;
-import dev.skew.observe.alert.Rule;
 import dev.skew.observe.alert.RuleGroup;
-import dev.skew.observe.alert.RuleStatus;
 import dev.skew.observe.pager.Routing;
 import dev.skew.observe.table.Table;
 import dev.skew.rehearse.drill.DrillMonitor;
@@ -39,13 +36,13 @@ import dev.skew.rehearse.simulation.RunDates;
 import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
+import dev.skew.runs.report.RunEffects;
 import dev.skew.serve.prometheus.ClockMap;
 import dev.skew.serve.prometheus.PrometheusApi;
 import dev.skew.serve.prometheus.QueryLimits;
 import dev.skew.training.progress.Notice;
 import dev.skew.training.review.Review;
 import dev.skew.world.fault.nemesis.FaultEvent;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -72,6 +69,7 @@ public final class SandboxRun implements AutoCloseable {
   private final SiteRecorder site;
   private final DrillMonitor drill;
   private final Checklists checklists;
+  private final RunEffects effects;
   private final EventFeed feed = new EventFeed();
   private final MessageTap messages = new MessageTap();
   private final Chronicle chronicle = new Chronicle();
@@ -127,6 +125,7 @@ public final class SandboxRun implements AutoCloseable {
         .forEach(drill::markInjection);
     drill.follow(monitoring, setup.alerting());
     this.checklists = new Checklists(runbooks, site, monitoring);
+    this.effects = new RunEffects(request, monitoring);
     this.clock = new ClockMap(wallMillis, monitoring.millisAt(0), 0);
     this.wallClockApi = prometheus(clock);
     this.virtualClockApi = prometheus(ClockMap.absolute());
@@ -175,6 +174,7 @@ public final class SandboxRun implements AutoCloseable {
       all.addAll(monitoring.onlookers(cluster));
       all.addAll(drill.onlookers(cluster));
       faultHistory.follow(cluster);
+      effects.attach(cluster);
       messages.locateIn(cluster.guests());
       SceneRecorder recorder = new SceneRecorder(site.premises());
       scenes = recorder;
@@ -379,18 +379,7 @@ public final class SandboxRun implements AutoCloseable {
   }
 
   FiringAlerts firingAlerts(String sandbox) {
-    List<FiringAlerts.Alert> alerts = new ArrayList<>();
-    for (RuleStatus rule : monitoring.rules()) {
-      for (RuleStatus.Alert each : rule.alerts()) {
-        if (each.state() == AlertState.FIRING) {
-          // Alertmanager counts group_wait from this time.
-          long firedAtMillis = each.activeAtMillis() + ((Rule.Alerting) rule.rule()).forMillis();
-          Instant since = Instant.ofEpochMilli(clock.toWall(firedAtMillis));
-          alerts.add(new FiringAlerts.Alert(each.labels(), each.annotations(), since));
-        }
-      }
-    }
-    return new FiringAlerts(sandbox, alerts);
+    return FiringAlerts.of(sandbox, monitoring.rules(), clock);
   }
 
   /**
@@ -436,6 +425,11 @@ public final class SandboxRun implements AutoCloseable {
   /** A summary of the whole run. */
   public Chronicle chronicle() {
     return chronicle;
+  }
+
+  /** What the run does to its users. For the trainer only, until the run has ended. */
+  public RunEffects effects() {
+    return effects;
   }
 
   /** The faults and their durations. For the trainer only. */

@@ -53,6 +53,7 @@ import dev.skew.serve.http.sandbox.SandboxFactory;
 import dev.skew.serve.http.sandbox.ShellEndpoints;
 import dev.skew.serve.http.sandbox.StoredDebriefEndpoints;
 import dev.skew.serve.http.sandbox.StoryEndpoints;
+import dev.skew.serve.http.sandbox.SummaryEndpoints;
 import dev.skew.serve.http.scenario.ProjectScenario;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
 import dev.skew.serve.http.scenario.ScenarioEndpoints;
@@ -176,6 +177,7 @@ public final class HttpServer {
     endpoints.addAll(
         new StoredDebriefEndpoints(archiver.team(), archiver.sandboxes(), debriefs).all());
     endpoints.addAll(new LessonEndpoints(archiver, factory, course).all());
+    endpoints.addAll(new SummaryEndpoints(course).all());
     endpoints.addAll(new TeamEndpoints(archiver.team(), scenarios).all());
     endpoints.addAll(new RoomLinkEndpoints(people, archiver.debriefs()).all());
     endpoints.addAll(new RoomEndpoints().all());

@@ -200,6 +200,7 @@ class ContractIT {
       case "/lesson" -> withLesson(call);
       case "/participants", "/roles", "/desk", "/links" -> withGameDay(call);
       case "/takeover" -> withStory(call);
+      case "/summary" -> withEndedRun(call);
       case "/fit" -> withMetrics(call);
       case "/causes" -> withStart(call);
       case "/write-diagram" -> withWrite(call);
@@ -268,6 +269,16 @@ class ContractIT {
     server.post(incident + "/answers", "{\"answers\": {\"start\": \"row-1\", \"end\": \"5s\"}}");
     return new DocumentedCall(
         call.route(), call.method(), incident + "/causes", call.body(), call.operation());
+  }
+
+  private DocumentedCall withEndedRun(DocumentedCall call) {
+    String scenario = "{ name: short, duration: 5s, topology: { nodes: [{ role: etcd }] } }\n";
+    String ended =
+        "/api/sandboxes/"
+            + idOf("/api/sandboxes", JsonText.of(Map.of("scenario", scenario, "speed", 0)));
+    server.runToEnd(ended, "");
+    return new DocumentedCall(
+        call.route(), call.method(), ended + "/summary", call.body(), call.operation());
   }
 
   private DocumentedCall withStory(DocumentedCall call) {

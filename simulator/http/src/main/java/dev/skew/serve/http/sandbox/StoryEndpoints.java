@@ -67,6 +67,7 @@ public record StoryEndpoints(SandboxFactory factory, Executor blocking) {
         .put("text", state.step().title())
         .put("command", state.step().commandLine())
         .put("recorded", state.recorded().map(Instant::toString).orElse(null))
+        .put("recordedIsStated", state.step().recorded().isPresent())
         .put("at", at.isPresent() ? Double.valueOf(at.getAsLong() / 1e9) : null)
         .put("status", outcome.status())
         .put("detail", outcome.detail());

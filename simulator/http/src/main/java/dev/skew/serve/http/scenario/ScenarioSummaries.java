@@ -29,6 +29,7 @@ final class ScenarioSummaries {
    * @param problem why the scenario is invalid; empty if it is valid
    */
   private record Entry(
+      String title,
       String teaches,
       String description,
       long durationNanos,
@@ -36,7 +37,8 @@ final class ScenarioSummaries {
       boolean isDetection,
       String problem) {
     void writeTo(JsonObject json) {
-      json.put("teaches", teaches)
+      json.put("title", title)
+          .put("teaches", teaches)
           .put("description", description)
           .putSeconds("durationSeconds", durationNanos)
           .put("nodes", nodes)
@@ -61,6 +63,7 @@ final class ScenarioSummaries {
     try {
       Scenario scenario = ScenarioReader.read(name, text);
       return new Entry(
+          ScenarioTitle.of(scenario),
           scenario.teaches(),
           scenario.description().strip(),
           scenario.duration().toNanos(),
@@ -68,7 +71,7 @@ final class ScenarioSummaries {
           scenario.drill().filter(DrillPart::detection).isPresent(),
           "");
     } catch (ScenarioException e) {
-      return new Entry("", "", 0, 0, false, String.valueOf(e.getMessage()));
+      return new Entry(name, "", "", 0, 0, false, String.valueOf(e.getMessage()));
     }
   }
 }

@@ -24,6 +24,8 @@ import dev.skew.rehearse.simulation.RunListener;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.world.fault.nemesis.CommandRoles;
 import dev.skew.world.fault.nemesis.FaultEvent;
+import dev.skew.world.fault.spi.FaultClass;
+import dev.skew.world.fault.spi.FaultTypes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -50,10 +52,18 @@ public final class RunOverview implements RunListener {
   private final Map<String, FailedCommand> failures = new LinkedHashMap<>();
 
   private RunOverview(RunRequest request, @Nullable Monitoring monitoring, boolean ownsMonitoring) {
+    this(request, monitoring, ownsMonitoring, new ClientTraffic(request.endNanos()));
+  }
+
+  private RunOverview(
+      RunRequest request,
+      @Nullable Monitoring monitoring,
+      boolean ownsMonitoring,
+      ClientTraffic traffic) {
     this.start = request.scenario().start();
     this.story = request.scenario().story();
     this.durationNanos = request.endNanos();
-    this.traffic = new ClientTraffic(durationNanos);
+    this.traffic = traffic;
     this.harm = UserImpact.of(request);
     this.isApplication = UserImpact.isApplication(request.scenario());
     this.monitoring = monitoring;
@@ -63,6 +73,12 @@ public final class RunOverview implements RunListener {
   /** Takes alerts from a monitoring system that listens to the same run. */
   public static RunOverview reading(RunRequest request, Monitoring monitoring) {
     return new RunOverview(request, monitoring, /* ownsMonitoring= */ false);
+  }
+
+  /** The same for a run that stays in memory, and needs no chart of its latency. */
+  static RunOverview withoutLatencies(RunRequest request, Monitoring monitoring) {
+    ClientTraffic traffic = ClientTraffic.withoutLatencies(request.endNanos());
+    return new RunOverview(request, monitoring, /* ownsMonitoring= */ false, traffic);
   }
 
   /** Evaluates rules itself, unless the run is too large to do so by default. */
@@ -82,6 +98,11 @@ public final class RunOverview implements RunListener {
 
   @Override
   public List<Onlooker> onlookers(Cluster cluster) {
+    attach(cluster);
+    return monitoring != null && ownsMonitoring ? monitoring.onlookers(cluster) : List.of();
+  }
+
+  void attach(Cluster cluster) {
     CommandRoles roles = cluster.faultStarts().roles();
     cluster
         .trace()
@@ -90,7 +111,6 @@ public final class RunOverview implements RunListener {
             List.of(FaultEvent.class));
     traffic.attach(cluster);
     cluster.observeCompletions(harm.requests()::onCompleted);
-    return monitoring != null && ownsMonitoring ? monitoring.onlookers(cluster) : List.of();
   }
 
   private void onFaultEvent(long atNanos, FaultEvent event, CommandRoles roles) {
@@ -165,6 +185,14 @@ public final class RunOverview implements RunListener {
 
   public List<InjectedFault> faults() {
     return List.copyOf(faults.values());
+  }
+
+  /** The classes of the faults, earliest first. Operator actions have none. */
+  public List<FaultClass> faultClasses() {
+    return faults.values().stream()
+        .filter(InjectedFault::isFault)
+        .flatMap(each -> FaultTypes.classify(each.command().fault()).stream())
+        .toList();
   }
 
   /** Commands that were refused or failed, each with the reason. */

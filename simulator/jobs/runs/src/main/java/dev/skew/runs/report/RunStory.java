@@ -50,6 +50,16 @@ public final class RunStory {
     return new UserLosses(report, overview).ofData();
   }
 
+  /** The story at its largest size, without the verdict and the bars that a terminal draws. */
+  public RunAccount account() {
+    Room room = Room.CHOICES.get(0);
+    return new RunAccount(
+        losses.headline(),
+        RunAccount.Part.of(losses.withoutBars(room.periods)),
+        RunAccount.Part.of(faults.section(room, steps)),
+        RunAccount.Part.of(pages.section(room)));
+  }
+
   public List<Block> onScreen(Room room) {
     return List.of(
         faults.section(room, steps),

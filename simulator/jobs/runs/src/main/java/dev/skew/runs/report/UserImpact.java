@@ -90,6 +90,11 @@ public final class UserImpact {
             .formatted(Listing.of(mixedWorkloads, MAX_LISTED_WORKLOADS)));
   }
 
+  /** The length of the steps in which requests are counted. */
+  long stepNanos() {
+    return stepNanos;
+  }
+
   RequestCounts requests() {
     return requests;
   }

@@ -14,6 +14,7 @@ import dev.skew.runs.document.Section;
 import dev.skew.runs.document.Table;
 import dev.skew.runs.document.Text;
 import dev.skew.runs.document.Tone;
+import dev.skew.runs.report.RunAccount.Headline;
 import dev.skew.runs.report.UserImpact.Period;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.world.check.LossCause;
@@ -45,6 +46,42 @@ record UserLosses(Report report, RunOverview overview) {
           new WrongAnswer(Invariant.MONOTONIC_WRITES, "writes out of order"),
           new WrongAnswer(Invariant.LINEARIZABILITY, "results that contradict each other"));
 
+  /** Lost data counts for more than failed requests, and those for more than wrong answers. */
+  Headline headline() {
+    Optional<DataLoss> loss = DataLoss.of(report);
+    long writes = loss.map(DataLoss::lost).orElse(0L);
+    long updates = loss.map(each -> each.updates().lost()).orElse(0L);
+    if (writes > 0) {
+      String bound = loss.orElseThrow().isLowerBound() ? "At least " : "";
+      return new Headline(bound + lost(writes, "write"), /* isHarm= */ true);
+    }
+    if (updates > 0) {
+      return new Headline(lost(updates, "update"), /* isHarm= */ true);
+    }
+    return overview.harm().periods().stream()
+        .max(Comparator.comparingLong(Period::harmed))
+        .map(worst -> new Headline(worst.shares() + " during " + worst.span(), /* isHarm= */ true))
+        .orElseGet(this::headlineWithoutOutage);
+  }
+
+  private static String lost(long count, String noun) {
+    return format("%,d acknowledged %s lost", count, noun + (count == 1 ? " was" : "s were"));
+  }
+
+  private Headline headlineWithoutOutage() {
+    if (!purgedMessages().isEmpty()) {
+      return new Headline("Messages were purged from queues", /* isHarm= */ true);
+    }
+    if (!staleReads().isEmpty() || !wrongAnswers().isEmpty()) {
+      return new Headline("Users got stale or wrong answers", /* isHarm= */ true);
+    }
+    return new Headline(
+        overview.traffic().byOperation().isEmpty()
+            ? "No request completed, so the effect on users is not known"
+            : overview.harm().sharesOfWholeRun(),
+        /* isHarm= */ false);
+  }
+
   /** Draws the success of requests over time, unless none failed. */
   Section withBars(int maxPeriods) {
     boolean hasFailures =
@@ -52,7 +89,7 @@ record UserLosses(Report report, RunOverview overview) {
     return hasFailures ? section(maxPeriods, List.of(), bars()) : withoutBars(maxPeriods);
   }
 
-  private Section withoutBars(int maxPeriods) {
+  Section withoutBars(int maxPeriods) {
     if (overview.traffic().byOperation().isEmpty()) {
       return Section.of(HEADING, Paragraph.of("Nothing is known, because no request completed."));
     }
