@@ -8390,7 +8390,6 @@ components:
             The point at which the run diverged from its stored history. Other responses for the sandbox
             carry the same text in the `X-Skew-Divergence` header.
         scenario: { type: string, description: Trainer only. }
-        title: { type: string, description: The title of the scenario. Trainer only. }
         seed: { type: integer, description: Trainer only. }
         story: { type: boolean, description: Whether its timeline is written as steps. Trainer only. }
         endSeconds: { type: number, description: End time of the run. Trainer only. }

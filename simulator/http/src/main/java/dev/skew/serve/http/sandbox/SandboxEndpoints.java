@@ -25,7 +25,6 @@ import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Responses;
 import dev.skew.serve.http.scenario.MonitoringRequest;
 import dev.skew.serve.http.scenario.ScenarioDirectory;
-import dev.skew.serve.http.scenario.ScenarioTitle;
 import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.Directory;
@@ -299,7 +298,6 @@ public record SandboxEndpoints(
         .put("date", Instant.EPOCH.plusNanos(run.dateNanos()).toString());
     if (call.isTrainer()) {
       json.put("scenario", plan.scenarioFile())
-          .put("title", ScenarioTitle.of(run.monitoring().scenario()))
           .put("seed", plan.seed())
           .put("story", !run.steps().isEmpty())
           .putSeconds("endSeconds", run.endNanos())

@@ -60,7 +60,9 @@ record UserLosses(Report report, RunOverview overview) {
     }
     return overview.harm().periods().stream()
         .max(Comparator.comparingLong(Period::harmed))
-        .map(worst -> new Headline(worst.shares() + " during " + worst.span(), /* isHarm= */ true))
+        .map(
+            worst ->
+                new Headline("During " + worst.span() + ", " + worst.shares(), /* isHarm= */ true))
         .orElseGet(this::headlineWithoutOutage);
   }
 

@@ -1,0 +1,56 @@
+package dev.skew.training.course;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.rehearse.simulation.DataLoss;
+import dev.skew.world.check.LossCause;
+import dev.skew.world.fault.spi.FaultClass;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class RelatedLessonsTest {
+  private final RelatedLessons lessons = new RelatedLessons(Course.standard());
+
+  @Test
+  void theLatestFaultWithALessonDecides() {
+    assertThat(find(Optional.empty(), FaultClass.CLOCK, FaultClass.PARTITION, FaultClass.DNS))
+        .contains("partition");
+    assertThat(find(Optional.empty(), FaultClass.DNS)).isEmpty();
+  }
+
+  @Test
+  void theWayInWhichWritesWereLostCountsForMoreThanALaterFault() {
+    assertThat(find(lostBy(LossCause.FAILOVER), FaultClass.PARTITION)).contains("failover");
+    assertThat(find(lostBy(LossCause.DISCARDED), FaultClass.CLOCK, FaultClass.PARTITION))
+        .contains("clocks");
+  }
+
+  @Test
+  void aDiscardedWriteIsNotBlamedOnAClockThatWasRight() {
+    assertThat(find(lostBy(LossCause.DISCARDED), FaultClass.LOSS)).contains("retry-storm");
+  }
+
+  @Test
+  void theCourseHasTheLessonOfEachFault() {
+    assertThat(
+            List.of(
+                FaultClass.RETRY_STORM,
+                FaultClass.VERSIONS,
+                FaultClass.LIAR,
+                FaultClass.RELEASE,
+                FaultClass.SETTING,
+                FaultClass.SLOW_SERVICE,
+                FaultClass.FAILING_SERVICE))
+        .allSatisfy(fault -> assertThat(find(Optional.empty(), fault)).isPresent());
+  }
+
+  private Optional<String> find(Optional<DataLoss> loss, FaultClass... faults) {
+    return lessons.find(List.of(faults), loss).map(each -> each.lesson().name());
+  }
+
+  private static Optional<DataLoss> lostBy(LossCause cause) {
+    return Optional.of(new DataLoss(100, 3, 0, 0, Map.of(cause, 3L), /* isLowerBound= */ false));
+  }
+}
