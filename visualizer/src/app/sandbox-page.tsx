@@ -1,6 +1,6 @@
 import { lazy, Suspense, useState } from "react";
 import { Link, Redirect, useLocation, useSearchParams } from "wouter";
-import { timeQuery } from "../state/selected-time";
+import { timeQuery, useSelectedTime } from "../state/selected-time";
 import { useKeys } from "../state/keys";
 import { SandboxProvider, useClockReading, useSandbox } from "../state/sandbox";
 import { useDrillState } from "../views/drill/drill-state";
@@ -13,11 +13,12 @@ import { ContextStrip } from "./context-strip";
 import { FiringAlerts } from "./firing-alerts";
 import { successorOf } from "./former-views";
 import { Frame } from "./frame";
+import { OpenSummaryAtEnd } from "./open-summary";
 import { PagerSignal } from "./pager-signal";
 import { RoleBadge } from "./role-badge";
 import { SandboxNotices } from "./sandbox-notices";
 import styles from "./sandbox-page.module.css";
-import { VIEWS } from "./views";
+import { SUMMARY, VIEWS } from "./views";
 
 const LessonWorkspace = lazy(() => import("./lesson-workspace"));
 const StoryWorkspace = lazy(() => import("./story-workspace"));
@@ -69,10 +70,11 @@ export function SandboxPage(props: { id: string; view: string | undefined }) {
         strip={<ContextStrip />}
       >
         <SandboxNotices problem={error} />
+        {props.view === VIEWS[0].name && <OpenSummaryAtEnd />}
         <Suspense>
           {reading.lesson !== undefined ? (
             <LessonWorkspace rewinds={rewinds} onRewound={setRewinds} view={innerView} />
-          ) : reading.story && !reading.drill ? (
+          ) : reading.story && !reading.drill && props.view !== SUMMARY.name ? (
             <StoryWorkspace view={innerView} />
           ) : (
             view
@@ -101,18 +103,21 @@ function Title({ title }: { title: string }) {
 }
 
 function CurrentView({ name }: { name: string | undefined }) {
-  const { id } = useSandbox();
+  const { id, hasSummary, isDrill, isLesson } = useSandbox();
   const [search] = useSearchParams();
+  const [at] = useSelectedTime();
   const [first] = VIEWS;
   const home = `/sandboxes/${id}/${first.name}`;
   if (name === undefined) {
-    return <Redirect to={home} replace />;
+    const view = hasSummary && at === undefined ? SUMMARY : first;
+    return <Redirect to={`/sandboxes/${id}/${view.name}${location.search}`} replace />;
   }
   const successor = successorOf(name, search);
   if (successor !== undefined) {
     return <Redirect to={`/sandboxes/${id}/${successor}${location.hash}`} replace />;
   }
-  const View = VIEWS.find((each) => each.name === name)?.component;
+  const views = isDrill || isLesson ? VIEWS : [...VIEWS, SUMMARY];
+  const View = views.find((each) => each.name === name)?.component;
   return View ? (
     <Boundary key={name}>
       <Suspense>
@@ -129,9 +134,10 @@ function CurrentView({ name }: { name: string | undefined }) {
 function Navigation(props: { id: string; current: string | undefined }) {
   const [, navigate] = useLocation();
   const [search] = useSearchParams();
+  const views = useSandbox().hasSummary ? [...VIEWS, SUMMARY] : VIEWS;
   const path = (name: string) => `/sandboxes/${props.id}/${name}${timeQuery(search)}`;
   useKeys("Views", [
-    ...VIEWS.map((view, i) => ({
+    ...views.map((view, i) => ({
       key: String(i + 1),
       label: view.title,
       run: () => {
@@ -148,7 +154,7 @@ function Navigation(props: { id: string; current: string | undefined }) {
   ]);
   return (
     <nav aria-label="Views" className={styles.navigation}>
-      {VIEWS.map((view) => (
+      {views.map((view) => (
         <Link
           key={view.name}
           href={path(view.name)}

@@ -41,3 +41,10 @@ export const VIEWS: readonly [View, ...View[]] = [
     component: lazy(() => import("../views/timeline/timeline-view")),
   },
 ];
+
+/** The view that a run gains when it ends, unless it is a drill or a lesson. */
+export const SUMMARY: View = {
+  name: "summary",
+  title: "Summary",
+  component: lazy(() => import("../views/summary/summary-view")),
+};

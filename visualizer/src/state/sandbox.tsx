@@ -22,6 +22,8 @@ export interface OpenSandbox {
   readonly isHosted: boolean;
   readonly isLesson: boolean;
   readonly isOver: boolean;
+  /** The run has ended, and is not a drill or a lesson, which have endings of their own. */
+  readonly hasSummary: boolean;
   /** On call in a drill that has not ended: the simulation's own notes stay out of sight. */
   readonly isTrainee: boolean;
   /** The server withholds the dashboards of consistency and clocks. */
@@ -91,6 +93,7 @@ export function SandboxProvider(props: {
       isHosted: hosted,
       isLesson,
       isOver,
+      hasSummary: isOver && !drill && !isLesson,
       isTrainee,
       isRestricted: restricted,
       hasApplication: application,

@@ -1,52 +1,49 @@
 import { Link, Redirect, useSearchParams } from "wouter";
-import { plural } from "../../base/plural";
-import { useScenarios } from "../../state/scenarios";
+import { absoluteUrl } from "../../base/base-path";
+import { useSandboxes } from "../../state/sandboxes";
 import { sweepUrl } from "../../state/sweep";
-import { ErrorMessage } from "../../widgets/error-message";
-import { Term } from "../../widgets/term";
+import { ExampleRequest } from "./example-request";
 import styles from "./home.module.css";
-import { ControlOverHttp, ReplayIncident, TrainOnCall, ValidateAlerts } from "./jobs";
-import { NextLesson } from "./next-lesson";
+import { Jobs } from "./jobs";
 import { RunningSandboxes } from "./running-sandboxes";
-import { Tour } from "./tour";
+import { StartButton } from "./start-button";
+import { SystemPicture } from "./system-picture";
 
-/** The landing page: one card per job, next to the existing sandboxes. */
+/** The short run that the README's first command prints. */
+const DEMO = { scenario: "partition-and-skew", speed: 5 };
+
+/** The landing page: a run to watch, the four jobs, and the sandboxes if there are any. */
 export default function HomeView() {
-  const { data, error, refetch } = useScenarios();
   const [search] = useSearchParams();
+  const sandboxes = useSandboxes();
   const sweep = search.get("sweep");
   if (sweep !== null) {
     // Links to sweeps from earlier releases point here.
     return <Redirect to={sweepUrl(sweep, search.get("scenario") ?? undefined)} replace />;
   }
-  if (error) {
-    return <ErrorMessage problem={error} retry={refetch} />;
-  }
-  const scenarios = data?.scenarios ?? [];
   return (
     <div className={styles.home}>
-      <header className={styles.intro}>
-        <h1>Rehearse distributed-system failures</h1>
-        <p>
-          Skew simulates clocks that drift, links that lose packets, quorums and leader elections.
-          Each <Term name="sandbox" /> is a simulated cluster in <Term name="virtual time" />. The
-          same scenario and <Term name="seed" /> reproduce the same run.{" "}
-          <Link href="/scenarios">
-            Browse all {data ? plural(scenarios.length, "scenario") : "scenarios"}
-          </Link>
-        </p>
-        <Tour />
+      <header className={styles.hero}>
+        <div className={styles.intro}>
+          <h1>Rehearse distributed-system failures</h1>
+          <p>
+            Skew simulates servers, networks and clocks, with their metrics and alerts. Break them,
+            and see who is paged and what users lose.
+          </p>
+          <StartButton start={DEMO} seed={1} isPrimary>
+            Watch a partition and a wrong clock
+          </StartButton>
+          <small className="dim">It takes about a minute, and explains each step.</small>
+        </div>
+        <SystemPicture />
       </header>
-      <NextLesson />
-      <div className={styles.jobs} aria-busy={!data}>
-        <ValidateAlerts />
-        <TrainOnCall scenarios={scenarios} />
-        <ReplayIncident scenarios={scenarios} />
-        <ControlOverHttp />
-      </div>
-      <aside>
-        <RunningSandboxes />
-      </aside>
+      <Jobs />
+      {sandboxes && sandboxes.length > 0 && <RunningSandboxes />}
+      <footer className={styles.more}>
+        <Link href="/scenarios">All scenarios</Link>
+        <a href={absoluteUrl("/operations")}>Operations handbook</a>
+        <ExampleRequest />
+      </footer>
     </div>
   );
 }

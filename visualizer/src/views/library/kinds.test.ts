@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
-import { groups, shortName } from "./kinds";
+import { groups } from "./kinds";
 
 const scenario = (name: string, kind: string, teaches: string) => ({
   name,
   kind,
+  title: "",
   teaches,
   description: "",
   durationSeconds: 60,
@@ -26,14 +27,8 @@ it("matches all keywords, ignoring case", () => {
   expect(found.map((each) => each.name)).toEqual(["truth-crisis"]);
 });
 
-it("omits the directory if the name is unambiguous", () => {
-  const siblings = ["split-brain", "drills/split-brain", "drills/slow-disk"].map((name) =>
-    scenario(name, "drills", ""),
-  );
+it("finds a scenario by its title", () => {
+  const titled = { ...scenario("course/bad-night", "course", ""), title: "One page after another" };
 
-  expect(siblings.map((each) => shortName(each, siblings))).toEqual([
-    "split-brain",
-    "drills/split-brain",
-    "slow-disk",
-  ]);
+  expect(groups([...SCENARIOS, titled], "another")[0]?.scenarios).toEqual([titled]);
 });

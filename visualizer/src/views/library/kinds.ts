@@ -31,7 +31,8 @@ export interface Group {
 export function groups(scenarios: readonly Scenario[], search: string): Group[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   const found = scenarios.filter((scenario) => {
-    const text = `${scenario.name} ${scenario.teaches} ${scenario.description}`.toLowerCase();
+    const text =
+      `${scenario.name} ${scenario.title} ${scenario.teaches} ${scenario.description}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
   const known = KINDS.map(([kind]) => kind);
@@ -46,12 +47,6 @@ export function groups(scenarios: readonly Scenario[], search: string): Group[] 
         .sort((a, b) => Number(b.name === STARTER) - Number(a.name === STARTER)),
     }))
     .filter((group) => group.scenarios.length > 0);
-}
-
-/** A scenario's name without its directory, if that is unique among its siblings. */
-export function shortName(scenario: Scenario, siblings: readonly Scenario[]): string {
-  const short = baseName(scenario);
-  return siblings.filter((each) => baseName(each) === short).length > 1 ? scenario.name : short;
 }
 
 export const baseName = ({ name }: Pick<Scenario, "name">) => name.slice(name.indexOf("/") + 1);

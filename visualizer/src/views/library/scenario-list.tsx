@@ -11,7 +11,8 @@ import { NEW_SWEEP, sweepUrl } from "../../state/sweep";
 import { Empty } from "../../widgets/empty";
 import { MonitoringFiles } from "../../widgets/monitoring-files";
 import { ErrorMessage } from "../../widgets/error-message";
-import { STARTER, groups, shortName } from "./kinds";
+import { DrillButtons } from "./drill-buttons";
+import { STARTER, groups } from "./kinds";
 import styles from "./library.module.css";
 import { seedError, speedError } from "./numbers";
 import { type Settings, StartSettings } from "./start-settings";
@@ -106,7 +107,6 @@ export function ScenarioList(props: {
               <Line
                 key={scenario.name}
                 scenario={scenario}
-                name={shortName(scenario, group.scenarios)}
                 isStarting={start.isPending && start.variables.scenario === scenario.name}
                 start={() => {
                   startScenario(scenario.name);
@@ -120,24 +120,27 @@ export function ScenarioList(props: {
   );
 }
 
-function Line(props: { scenario: Scenario; name: string; isStarting: boolean; start: () => void }) {
-  const { scenario, name } = props;
+function Line(props: { scenario: Scenario; isStarting: boolean; start: () => void }) {
+  const { scenario } = props;
   return (
     <li className={styles.line}>
       <details>
         <summary>
-          <span className={styles.name}>{name}</span>
+          <span className={styles.name}>{scenario.title}</span>
           <span className={styles.teaches}>
             {scenario.detectionExercise && <b>Detection exercise: </b>}
             {scenario.problem ?? scenario.teaches}
           </span>
         </summary>
+        <p className={styles.description}>{scenario.description}</p>
         <p className={styles.description}>
-          {scenario.description}{" "}
+          <code>{scenario.name}</code>
+          {" · "}
           <Link href={`/editor?from=${encodeURIComponent(scenario.name)}`}>Edit a copy</Link>
           {" · "}
           <Link href={sweepUrl(NEW_SWEEP, scenario.name)}>Run a sweep</Link>
         </p>
+        <DrillButtons scenario={scenario} />
       </details>
       <span className={styles.size}>{plural(scenario.nodes, "node")}</span>
       <span className={styles.size}>{duration(scenario.durationSeconds)}</span>

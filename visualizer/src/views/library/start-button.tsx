@@ -16,7 +16,7 @@ export function StartButton(props: {
   return (
     <>
       <Button
-        size="xs"
+        size={props.isPrimary ? "md" : "xs"}
         variant={props.isPrimary ? "filled" : "default"}
         loading={start.isPending}
         onClick={() => {

@@ -1,0 +1,65 @@
+import { useMemo } from "react";
+import { callApi } from "../api/client";
+import type { Seconds } from "../base/time";
+import { useLive } from "../state/queries";
+import { useClock, useSandbox } from "../state/sandbox";
+import { useSelectedTime } from "../state/selected-time";
+import styles from "./effect-charts.module.css";
+import { type Effect, effectsOf } from "./effect-series";
+import { ErrorMessage } from "./error-message";
+import { TimeSeries } from "./time-series";
+
+/**
+ * Failed requests, a wrong clock and lost writes, on an axis of the whole run. The server refuses
+ * them to on-call until the run has ended.
+ *
+ * @param props.isWhole ignores the selected time, and reads each chart by its worst moment
+ */
+export function EffectCharts({ isWhole = false }: { isWhole?: boolean }) {
+  const { endSeconds } = useSandbox();
+  const { virtualSeconds } = useClock();
+  const [selected] = useSelectedTime();
+  const until = isWhole ? Infinity : (selected ?? Infinity);
+  const { data, error, refetch } = useLive(
+    ["effects"],
+    (details) => callApi("/api/sandboxes/{id}/effects", details),
+    5,
+  );
+  const { at, effects } = useMemo(() => {
+    const samples = data?.samples.filter((sample) => sample.at <= until) ?? [];
+    return { at: samples.map((sample) => sample.at), effects: effectsOf(samples, isWhole) };
+  }, [data, until, isWhole]);
+  if (error && !data) {
+    return <ErrorMessage problem={error} retry={refetch} />;
+  }
+  const end = isWhole ? virtualSeconds : (endSeconds ?? virtualSeconds);
+  return (
+    <div className={styles.effects} role="group" aria-label="Effects" aria-busy={!data}>
+      {data && effects.length === 0 && <p className="dim">No request has completed.</p>}
+      {effects.map((effect) => (
+        <EffectChart key={effect.unit} effect={effect} at={at} end={end} />
+      ))}
+    </div>
+  );
+}
+
+function EffectChart(props: { effect: Effect; at: readonly Seconds[]; end: Seconds }) {
+  const { title, reading, isBad, source, unit, values } = props.effect;
+  const lines = useMemo(() => [{ name: title, values }], [title, values]);
+  return (
+    <div className={styles.effect}>
+      <p className={styles.reading}>
+        {title} <b data-bad={isBad || undefined}>{reading}</b>
+      </p>
+      <p className={styles.source}>{source}</p>
+      <TimeSeries
+        isCompact
+        label={title}
+        at={props.at}
+        lines={lines}
+        window={[0, props.end]}
+        unit={unit}
+      />
+    </div>
+  );
+}
