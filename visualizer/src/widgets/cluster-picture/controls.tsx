@@ -3,13 +3,16 @@ import type { Preset } from "../fault-presets";
 import { ActionMenu } from "./action-menu";
 import { linkActions, nodeActions } from "./actions";
 import styles from "./cluster-picture.module.css";
+import { isCutOff } from "./division";
+import type { Drawing } from "./drawing";
 import { FigureText } from "./figure-text";
-import { type Figure, formerRoleOf, userCopyOf } from "./figures";
-import { type Card, styleOf } from "./layout";
-import type { MemberNote } from "./membership";
+import type { Figure } from "./figures";
+import figureStyles from "./figures.module.css";
+import { squareAround, styleOf } from "./geometry";
+import type { Seat } from "./layout";
 import { hasWrongClock, isHealthy, isLeading } from "./node-text";
 import { pointAt, type Route } from "./routes";
-import type { Scene, Step } from "./scene";
+import type { Step } from "./scene";
 
 /** The menus of the picture, of which one is open at a time. */
 export interface Menus {
@@ -27,46 +30,49 @@ const openStateOf = ({ open, setOpen }: Menus, id: string) => ({
   },
 });
 
-function conditionOf({ servers: [node] }: Figure) {
+function conditionOf({ servers }: Figure) {
+  const [node] = servers;
   if (!node) {
     return "client";
   }
-  if (!isHealthy(node)) {
+  if (!servers.some(isHealthy)) {
     return "failed";
   }
-  return isLeading(node) ? "leading" : "healthy";
+  if (servers.some(isLeading)) {
+    return "leading";
+  }
+  const isElecting = servers.some(({ consensus }) => consensus && consensus.role !== "follower");
+  return isElecting ? "electing" : "healthy";
 }
 
-export function FigureCard(props: {
-  scene: Scene;
+/** A figure, with the menu of its server if the user can inject faults. */
+export function FigureButton(props: {
   step?: Step | undefined;
   selected?: string | undefined;
   select?: ((node: string | undefined) => void) | undefined;
-  card: Card;
-  routes: readonly Route[];
+  seat: Seat;
+  drawing: Drawing;
   menus: Menus | undefined;
-  isTroubled: boolean;
-  notes: readonly MemberNote[];
 }) {
-  const { card, scene, menus, select } = props;
-  const { figure } = card;
+  const { seat, drawing, menus, select } = props;
+  const { figure } = seat;
   const [node] = figure.servers;
   const isSelected = figure.names.includes(props.selected ?? "");
+  const isAlone = figure.names.every((name) => isCutOff(drawing.division, name));
   const look = {
-    className: styles.card,
-    style: styleOf(card),
+    className: figureStyles.figure,
+    style: styleOf(squareAround(seat, seat.radius)),
+    title: seat.label && figure.names.length === 1 ? undefined : titleOf(seat),
     "data-node": figure.id,
     "data-condition": conditionOf(figure),
-    "data-clock": node && hasWrongClock(node) ? "wrong" : undefined,
+    "data-labeled": seat.label !== undefined,
+    "data-clock": figure.servers.some(hasWrongClock) ? "wrong" : undefined,
     "data-marked": isSelected || figure.names.includes(props.step?.node ?? ""),
     children: (
-      <FigureText
-        figure={figure}
-        formerRole={formerRoleOf(scene, figure.id)}
-        isTroubled={props.isTroubled}
-        notes={props.notes}
-        copy={node && userCopyOf(scene, node)}
-      />
+      <>
+        <FigureText seat={seat} isTroubled={drawing.troubled.has(figure)} />
+        {isAlone && <span className="sr-only">, cut off</span>}
+      </>
     ),
   };
   if (node && menus && figure.names.length === 1) {
@@ -77,7 +83,7 @@ export function FigureCard(props: {
         machines={figure.names}
         actions={nodeActions(node)}
         run={menus.run}
-        more={<LinkItems figure={figure} routes={props.routes} menus={menus} />}
+        more={<LinkItems figure={figure} routes={drawing.routes} menus={menus} />}
       >
         <button type="button" {...look} onClick={() => select?.(node.name)} />
       </ActionMenu>
@@ -93,8 +99,12 @@ export function FigureCard(props: {
       }}
     />
   ) : (
-    <div {...look} title={figure.names.join(", ")} />
+    <div {...look} />
   );
+}
+
+function titleOf({ figure, lines }: Seat): string {
+  return (figure.names.length > 1 ? figure.names : lines.map(({ text }) => text)).join(", ");
 }
 
 /** Leads from the menu of a node to those of its links. */
@@ -126,7 +136,11 @@ export function WireLabel({ route, menus }: { route: Route; menus: Menus | undef
   return (
     <>
       {wire.fault !== "" && !wire.isInGap && (
-        <span className={styles.fault} style={{ left: x, top: y }} data-state={wire.state}>
+        <span
+          className={route.hasLabel ? styles.fault : "sr-only"}
+          style={{ left: x, top: y }}
+          data-state={wire.state}
+        >
           <span className="sr-only">{name}: </span>
           {wire.fault}
         </span>

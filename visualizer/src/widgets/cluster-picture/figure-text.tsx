@@ -1,116 +1,103 @@
-import { plural } from "../../base/plural";
-import { duration } from "../../base/time";
 import type { Machine } from "../../state/cluster-map";
-import styles from "./cluster-picture.module.css";
-import type { Figure } from "./figures";
-import type { MemberNote } from "./membership";
-import { absenceText, hasWrongClock, isHealthy, isLeading, stateText } from "./node-text";
+import { type Figure, stemOf } from "./figures";
+import styles from "./figures.module.css";
+import type { Line } from "./labels";
+import type { Seat } from "./layout";
+import { hasWrongClock, isHealthy, isLeading } from "./node-text";
 import { SHAPES } from "./shapes";
 
-const CROWN = "M1 10h10l.5-7L8.5 6 6 1.5 3.5 6 .5 3z";
-const CROSS = "M2.5 1 6 4.5 9.5 1 11 2.5 7.5 6 11 9.5 9.5 11 6 7.5 2.5 11 1 9.5 4.5 6 1 2.5z";
-const SCREEN = "M1 2h10v6H7v1.5h2V11H3V9.5h2V8H1z";
+const ICONS = {
+  crown: "M1 10h10l.5-7L8.5 6 6 1.5 3.5 6 .5 3z",
+  cross: "M2.5 1 6 4.5 9.5 1 11 2.5 7.5 6 11 9.5 9.5 11 6 7.5 2.5 11 1 9.5 4.5 6 1 2.5z",
+  screen: "M1 2h10v6H7v1.5h2V11H3V9.5h2V8H1z",
+  clock: "M6 1a5 5 0 1 0 .01 0zM6 3v3.2l2.2 1.3",
+  bolt: "M7.5 0 2 7h3.2L4.5 12 10 5H6.8z",
+};
 
-/** What a card says: the name, the state, and a wrong clock or the value of a key. */
-export function FigureText(props: {
-  figure: Figure;
-  formerRole: string | undefined;
-  isTroubled: boolean;
-  notes: readonly MemberNote[];
-  copy: Machine["copy"];
-}) {
-  const { names, servers, id } = props.figure;
-  const [node] = servers;
-  if (!node) {
-    return (
-      <>
-        <b>
-          <Icon path={SCREEN} /> {names.length > 1 ? plural(names.length, "client") : id}
-        </b>
-        <span className="dim">{names.length > 1 ? "send" : "sends"} requests</span>
-      </>
-    );
-  }
-  const isGroup = servers.length > 1;
-  const mark = isLeading(node) ? CROWN : SHAPES[node.shape];
+/** The circle of a figure with its badges, and its label. */
+export function FigureText(props: { seat: Seat; isTroubled: boolean }) {
+  const { figure, label, lines, x, y, radius } = props.seat;
+  const isPartlyFailed = figure.servers.some(isHealthy) && !figure.servers.every(isHealthy);
   return (
     <>
-      <b>
-        <Icon path={isHealthy(node) ? mark : CROSS} />{" "}
-        {isGroup ? groupName(names, node.roleLabel) : id}
-      </b>
-      <span className={styles.state}>{stateOf(node, isGroup)}</span>
-      {props.notes.map(({ text, isWarning }) => (
-        <span key={text} className={isWarning ? styles.warning : undefined} title={text}>
-          {text}
-        </span>
-      ))}
-      {props.formerRole !== undefined && (
-        <span className={styles.warning}>was the {props.formerRole}</span>
-      )}
-      {hasWrongClock(node) && <WrongClock servers={servers} />}
-      {props.isTroubled && <span className={styles.warning}>has faulty links</span>}
-      {!isGroup && props.copy && <Value copy={props.copy} />}
+      <span
+        className={label ? styles.label : "sr-only"}
+        data-direction={label?.direction}
+        style={
+          label && {
+            left: label.x - x + radius,
+            top: label.y - y + radius,
+            width: label.width,
+            height: label.height,
+          }
+        }
+      >
+        {lines.map((line) => (
+          <LineText key={line.kind + line.text} line={line} />
+        ))}
+        {props.isTroubled && <span className="sr-only">has faulty links</span>}
+      </span>
+      <span className={styles.circle}>
+        {label ? <Emblem node={figure.servers[0]} /> : <span aria-hidden>{numberOf(figure)}</span>}
+      </span>
+      {figure.servers.some(isLeading) && <Badge icon="crown" />}
+      {figure.servers.some(hasWrongClock) && <Badge icon="clock" />}
+      {isPartlyFailed && <Badge icon="cross" />}
+      {props.isTroubled && <Badge icon="bolt" />}
     </>
   );
 }
 
-const MAX_NAMED = 3;
-
-/** Names a few numbered servers as `etcd 1, 2`, and counts more. */
-function groupName(names: readonly string[], roleLabel: string): string {
-  const stems = new Set(names.map((name) => name.replace(/-\d+$/, "")));
-  const [stem = ""] = stems;
-  return names.length <= MAX_NAMED && stems.size === 1
-    ? `${stem} ${names.map((name) => name.slice(stem.length + 1)).join(", ")}`
-    : `${names.length} × ${roleLabel}`;
-}
-
-function stateOf(node: Machine, isGroup: boolean): string {
-  if (node.status === "off") {
-    return "powered off";
-  }
-  // The members of a group can be in different terms.
-  return isGroup && isHealthy(node) && node.consensus ? node.consensus.role : stateText(node);
-}
-
-function Icon({ path }: { path: string }) {
+export function LineText({ line }: { line: Line }) {
   return (
-    <svg viewBox="0 0 12 12" aria-hidden>
-      <path d={path} />
-    </svg>
-  );
-}
-
-/** The clocks of a group are all wrong in the same direction. */
-function WrongClock({ servers }: { servers: readonly Machine[] }) {
-  const offsets = servers.map((node) => node.clockOffsetSeconds ?? 0);
-  const sizes = offsets.map((each) => Math.round(Math.abs(each) * 1000) / 1000);
-  const range = [...new Set([Math.min(...sizes), Math.max(...sizes)].map(duration))].join("–");
-  return (
-    <span className={styles.clock}>
-      <svg viewBox="0 0 12 12" aria-hidden>
-        <path d="M6 1a5 5 0 1 0 .01 0zM6 3v3.2l2.2 1.3" />
-      </svg>{" "}
-      <span className={styles.word}>clock </span>
-      {range} {(offsets[0] ?? 0) > 0 ? "ahead" : "behind"}
+    <span className={styles.line} data-kind={line.kind} title={line.title}>
+      {line.kind === "clock" && (
+        <>
+          <Icon icon="clock" /> <span className={styles.word}>clock </span>
+        </>
+      )}
+      {line.text}{" "}
     </span>
   );
 }
 
-/** A value in an etcd member's log that is not committed follows in brackets. */
-function Value({ copy }: { copy: NonNullable<Machine["copy"]> }) {
-  if (copy.values.length === 0 && copy.replica === false) {
-    return <i title={`It is not meant to have ${copy.key}`}>{absenceText(copy)}</i>;
+/** What is inside a circle: the term of a voter, or else a symbol. */
+function Emblem({ node }: { node: Machine | undefined }) {
+  if (!node || !isHealthy(node)) {
+    return <Icon icon={node ? "cross" : "screen"} />;
   }
-  const value = [...new Set(copy.values)].join(", ") || "no value";
-  const pending = copy.pending?.at(-1);
+  if (!node.consensus) {
+    return (
+      <svg viewBox="0 0 12 12" aria-hidden>
+        <path d={SHAPES[node.shape]} />
+      </svg>
+    );
+  }
   return (
-    <code
-      title={`${copy.key}: ${value}${pending === undefined ? "" : `; not committed: ${pending}`}`}
-    >
-      {copy.key}: {value}
-      {pending !== undefined && <i> ({pending}?)</i>}
-    </code>
+    <>
+      <small className={styles.word}>term </small>
+      <b>{node.consensus.term}</b>
+    </>
+  );
+}
+
+/** `3` for `store-3`, and `×8` for eight servers. */
+function numberOf({ id, names }: Figure): string {
+  return names.length > 1 ? `×${names.length}` : id.slice(stemOf(id).length + 1);
+}
+
+export function Badge({ icon }: { icon: keyof typeof ICONS }) {
+  return (
+    <span className={styles.badge} data-icon={icon}>
+      <Icon icon={icon} />
+    </span>
+  );
+}
+
+function Icon({ icon }: { icon: keyof typeof ICONS }) {
+  return (
+    <svg viewBox="0 0 12 12" data-icon={icon} aria-hidden>
+      <path d={ICONS[icon]} />
+    </svg>
   );
 }

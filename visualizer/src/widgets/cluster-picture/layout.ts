@@ -1,137 +1,226 @@
-import { type Figure, figuresOf, GROUPINGS } from "./figures";
+import { clientsOf, type Figure, figuresOf, type System, systemsOf, zonesOf } from "./figures";
+import { type Box, distance, type Size } from "./geometry";
+import { type Facts, type Line, nameOf } from "./labels";
+import { CROWDED, type Place, placeAt, ringIn } from "./ring";
+import { labelSizeOf, lineHeightOf, type Scale, SCALES, smallRadiusOf, widthOf } from "./scales";
 import type { Scene } from "./scene";
 
 /*
- * The cards stand in two rows, and all links run in the lane between them, so that no link crosses
- * a text. Each zone is a run of columns, and a gap separates the sides of a partition.
+ * Each system has a frame, in which its servers stand in a ring. The clients stand between the
+ * frames. Links and partitions play no part in this, so a server keeps its place when it is cut off.
  */
 
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Box extends Point {
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface Card extends Box {
+export interface Seat extends Place {
   readonly figure: Figure;
-  readonly isOnTop: boolean;
+  /** The text of its label. */
+  readonly lines: readonly Line[];
 }
 
-/** The part of a zone that is on one side of a partition. */
-export interface Bay extends Box {
-  readonly zone: string;
-  readonly side: number;
+export interface Frame extends Box {
+  readonly system: System;
+  /** Clockwise. */
+  readonly seats: readonly Seat[];
+  /** The room for captions, below the ring. */
+  readonly footHeight: number;
 }
 
-export interface Layout {
-  readonly width: number;
-  readonly height: number;
-  readonly cards: readonly Card[];
-  readonly bays: readonly Bay[];
-  /** The middle of the gap before each side but the first. */
-  readonly gaps: readonly { readonly side: number; readonly x: number }[];
+export interface Layout extends Size {
+  readonly scale: Scale;
+  readonly frames: readonly Frame[];
+  /** The servers of all frames, and the clients. */
+  readonly seats: readonly Seat[];
+  /** Empty if there is only one. */
+  readonly zones: readonly string[];
 }
 
-export const GAP_WIDTH = 72;
+/** What there is to place. */
+interface Cast {
+  readonly systems: readonly System[];
+  readonly clients: readonly Figure[];
+  readonly facts: Facts;
+  readonly zones: readonly string[];
+}
 
-const MARGIN = 8;
-const BAY_SPACING = 8;
-const MIN_COLUMN_WIDTH = 112;
-const MAX_COLUMN_WIDTH = 250;
-const MAX_CARD_WIDTH = 176;
-const LABEL_HEIGHT = 20;
-const MIN_LANE_HEIGHT = 44;
+/** The frames are in rows of `columns`. The clients have a column or a row of their own. */
+interface Plan {
+  readonly columns: number;
+  readonly clientsIn: "column" | "row";
+}
 
-/** More cards have too many links to follow, however wide the picture is. */
-const MAX_CARDS = 14;
+const GAP = 8;
+const PADDING = 6;
+const TITLE_HEIGHT = 20;
+const CAPTION_HEIGHT = 19;
 
-export const styleOf = ({ x, y, width, height }: Box) => ({ left: x, top: y, width, height });
+/** A narrower frame needs two rows for the captions of two sides. */
+const WIDE_FRAME = 290;
+const MIN_FRAME_WIDTH = 100;
 
-/** Uses the least grouping that fits. If none does, the layout is larger than the room. */
-export function layOut(scene: Scene, room: Omit<Box, "x" | "y">, cardHeight: number): Layout {
-  let groups: Figure[][] = [];
-  for (const grouping of GROUPINGS) {
-    groups = byBay(figuresOf(scene, grouping));
-    if (groups.flat().length <= MAX_CARDS && widthOf(groups, MIN_COLUMN_WIDTH) <= room.width) {
-      break;
+/** The links of clients in a column cross fewer servers, which is worth a smaller ring. */
+const COLUMN_BONUS = 1.4;
+
+/** Uses the best scale that fits. If none does, the layout is larger than the room. */
+export function layOut(scene: Scene, facts: Facts, room: Size): Layout {
+  const zones = zonesOf([...scene.nodes, ...(scene.picture?.clients ?? [])]);
+  const cast = {
+    systems: systemsOf(scene.nodes),
+    clients: clientsOf(scene),
+    facts,
+    zones: zones.length > 1 ? zones : [],
+  };
+  let size = room;
+  for (;;) {
+    for (const scale of SCALES) {
+      const layout = bestLayout(cast, scale, size);
+      if (layout) {
+        return layout;
+      }
     }
+    const height = 1.2 * size.height + GAP;
+    size = { width: Math.max(size.width, height / 3), height };
   }
-  const spare = (room.width - widthOf(groups, 0)) / Math.max(columnsOf(groups), 1);
-  const columnWidth = Math.min(Math.max(spare, MIN_COLUMN_WIDTH), MAX_COLUMN_WIDTH);
-  const width = Math.max(room.width, widthOf(groups, columnWidth));
-  const height = Math.max(room.height, 2 * (cardHeight + LABEL_HEIGHT) + MIN_LANE_HEIGHT + MARGIN);
-
-  const bays: Bay[] = [];
-  const cards: Card[] = [];
-  let x = MARGIN + (width - widthOf(groups, columnWidth)) / 2;
-  groups.forEach((figures, i) => {
-    const { zone = "", side = 0 } = figures[0] ?? {};
-    x += spacingBefore(groups, i);
-    const size = { width: columnsOf([figures]) * columnWidth, height: height - LABEL_HEIGHT - 4 };
-    const bay = { zone, side, x, y: 4, ...size };
-    const cardSize = { width: Math.min(columnWidth - 12, MAX_CARD_WIDTH), height: cardHeight };
-    bays.push(bay);
-    cards.push(...cardsIn(bay, rowsOf(figures, i), cardSize));
-    x += bay.width;
-  });
-  const gaps = bays
-    .filter((bay, i) => i > 0 && bay.side !== bays[i - 1]?.side)
-    .map((bay) => ({ side: bay.side, x: bay.x - GAP_WIDTH / 2 }));
-  return { width, height, cards, bays, gaps };
 }
 
-/** Ordered by side, and then as the topology lists the zones. */
-function byBay(figures: readonly Figure[]): Figure[][] {
-  const zones = [...new Set(figures.map(({ zone }) => zone))];
-  const sides = [...new Set(figures.map(({ side }) => side))].sort((a, b) => a - b);
-  return sides
-    .flatMap((side) =>
-      zones.map((zone) => figures.filter((each) => each.side === side && each.zone === zone)),
-    )
-    .filter((bay) => bay.length > 0);
-}
-
-function columnsOf(groups: readonly Figure[][]): number {
-  return groups.reduce((sum, figures) => sum + Math.ceil(figures.length / 2), 0);
-}
-
-function spacingBefore(groups: readonly Figure[][], i: number): number {
-  if (i === 0) {
-    return 0;
-  }
-  return groups[i]?.[0]?.side === groups[i - 1]?.[0]?.side ? BAY_SPACING : GAP_WIDTH;
-}
-
-function widthOf(groups: readonly Figure[][], columnWidth: number): number {
-  const spacing = groups.reduce((sum, _, i) => sum + spacingBefore(groups, i), 0);
-  return 2 * MARGIN + spacing + columnsOf(groups) * columnWidth;
-}
-
-/** Clients start the lower row. Zones with one figure alternate, so that their links spread. */
-function rowsOf(figures: readonly Figure[], bayIndex: number): [Figure[], Figure[]] {
-  if (figures.length === 1 && bayIndex % 2 === 1) {
-    return [[], [...figures]];
-  }
-  const isClient = (figure: Figure) => figure.servers.length === 0;
-  const lower = figures.slice(Math.ceil(figures.length / 2));
-  return [
-    figures.slice(0, Math.ceil(figures.length / 2)),
-    [...lower.filter(isClient), ...lower.filter((each) => !isClient(each))],
+function bestLayout(cast: Cast, scale: Scale, size: Size): Layout | undefined {
+  const count = Math.max(cast.systems.length, 1);
+  const plans: Plan[] = [
+    ...(cast.clients.length > 0 ? [{ columns: count, clientsIn: "column" } as const] : []),
+    ...Array.from({ length: count }, (_, i) => ({ columns: count - i, clientsIn: "row" }) as const),
   ];
+  const rated = plans.flatMap((plan) => {
+    const layout = follow(plan, cast, scale, size);
+    const bonus = plan.clientsIn === "column" ? COLUMN_BONUS : 1;
+    return layout ? { layout, rating: bonus * shortestLink(layout) } : [];
+  });
+  return rated.sort((a, b) => b.rating - a.rating)[0]?.layout;
 }
 
-function cardsIn(bay: Bay, rows: [Figure[], Figure[]], size: Omit<Box, "x" | "y">): Card[] {
-  return rows.flatMap((row, rowIndex) =>
-    row.map((figure, i) => ({
-      figure,
-      isOnTop: rowIndex === 0,
-      x: bay.x + (bay.width * (i + 0.5)) / row.length - size.width / 2,
-      y: rowIndex === 0 ? bay.y + LABEL_HEIGHT : bay.y + bay.height - size.height - 6,
-      ...size,
-    })),
+function shortestLink({ frames, width }: Layout): number {
+  const lengths = frames.flatMap(({ seats }) =>
+    seats.slice(1).map((seat, i) => distance(seat, seats[i] ?? seat)),
   );
+  return Math.min(width, ...lengths);
+}
+
+function follow(plan: Plan, cast: Cast, scale: Scale, size: Size): Layout | undefined {
+  const { boxes, lane } = divide(plan, cast, scale, size);
+  const frames: Frame[] = [];
+  for (const [system, box] of boxes) {
+    const frame = frameOf(system, box, cast, scale);
+    if (!frame) {
+      return undefined;
+    }
+    frames.push(frame);
+  }
+  const clients = clientSeats(plan, cast, scale, lane);
+  const seats = frames.flatMap((frame) => frame.seats);
+  return clients && { ...size, scale, frames, seats: [...seats, ...clients], zones: cast.zones };
+}
+
+/** The box of each system, and the lane of the clients. */
+function divide({ columns, clientsIn }: Plan, cast: Cast, scale: Scale, size: Size) {
+  const rows = Array.from({ length: Math.ceil(cast.systems.length / columns) }, (_, i) =>
+    cast.systems.slice(i * columns, (i + 1) * columns),
+  );
+  const hasRow = clientsIn === "row" && cast.clients.length > 0;
+  const laneHeight = hasRow ? 2 * (smallRadiusOf(scale) + GAP) : 0;
+  const laneWidth = clientsIn === "column" ? clientLabelOf(cast, scale).width + 2 * GAP : 0;
+  const height = (size.height - GAP * rows.length - laneHeight) / Math.max(rows.length, 1);
+  const laneRow = Math.ceil(rows.length / 2);
+  const laneColumn = Math.floor(columns / 2);
+
+  const boxes = new Map<System, Box>();
+  let lane: Box = { x: 0, y: laneRow * (height + GAP), width: size.width, height: laneHeight };
+  rows.forEach((systems, row) => {
+    const y = GAP + row * (height + GAP) + (row >= laneRow ? laneHeight - GAP : 0);
+    const spare = size.width - GAP * (systems.length + 1) - laneWidth;
+    const total = systems.reduce((sum, each) => sum + weightOf(each), 0);
+    let x = GAP;
+    systems.forEach((system, column) => {
+      if (clientsIn === "column" && column === laneColumn) {
+        lane = { x: x - GAP / 2, y, width: laneWidth, height };
+        x += laneWidth;
+      }
+      const width = (spare * weightOf(system)) / total;
+      boxes.set(system, { x, y, width, height });
+      x += width + GAP;
+    });
+  });
+  return { boxes, lane };
+}
+
+/** A system's share of the width of its row, roughly in labels. */
+function weightOf({ servers: { length } }: System): number {
+  if (length === 1) {
+    return 1.1;
+  }
+  return length < CROWDED ? 1.7 + 0.1 * length : 3.2;
+}
+
+function frameOf(system: System, box: Box, cast: Cast, scale: Scale): Frame | undefined {
+  const { servers } = system;
+  const figures = figuresOf(system, scale.maxFigures);
+  const hasLabels = servers.length <= scale.maxLabeled;
+  const hasZone = scale.isRoomy && cast.zones.length > 0;
+  const captionRows = box.width < WIDE_FRAME && servers.length > 1 ? 2 : 1;
+  const remarkRows = hasLabels ? 0 : Math.min(Math.floor(servers.length / 2), 2);
+  const footHeight = CAPTION_HEIGHT * (captionRows + remarkRows) + PADDING / 2;
+  const room = {
+    x: box.x + PADDING,
+    y: box.y + TITLE_HEIGHT,
+    width: box.width - 2 * PADDING,
+    height: box.height - TITLE_HEIGHT - footHeight - PADDING,
+  };
+  const places = hasLabels
+    ? ringIn(room, figures.length, scale.radius, labelSizeOf(servers, cast.facts, scale, hasZone))
+    : ringIn(room, figures.length, smallRadiusOf(scale));
+  const fitsTitle = widthOf({ kind: "name", text: system.name }, scale) + GAP <= room.width;
+  if (!places || !fitsTitle || box.width < MIN_FRAME_WIDTH) {
+    return undefined;
+  }
+  return { ...box, system, footHeight, seats: seatsOf(figures, places, cast.facts, hasZone) };
+}
+
+function seatsOf(
+  figures: readonly Figure[],
+  places: Place[],
+  facts: Facts,
+  hasZone: boolean,
+): Seat[] {
+  return figures.flatMap((figure, i) => {
+    const lines: Line[] = [
+      { kind: "name", text: nameOf(figure) },
+      ...(figure.names.length === 1 ? (facts.get(figure.id) ?? []) : []),
+      ...(hasZone && figure.zone !== "" ? [{ kind: "zone", text: figure.zone } as const] : []),
+    ];
+    const place = places[i];
+    return place ? { ...place, figure, lines } : [];
+  });
+}
+
+function clientLabelOf({ clients, zones }: Cast, scale: Scale): Size {
+  const hasZone = scale.isRoomy && zones.length > 0;
+  const widths = clients.flatMap((client) => [
+    widthOf({ kind: "name", text: nameOf(client) }, scale),
+    widthOf({ kind: "zone", text: hasZone ? client.zone : "" }, scale),
+  ]);
+  return { width: Math.max(0, ...widths), height: (hasZone ? 2 : 1) * lineHeightOf(scale) };
+}
+
+function clientSeats(plan: Plan, cast: Cast, scale: Scale, lane: Box): Seat[] | undefined {
+  const { clients, facts, zones } = cast;
+  const label = clientLabelOf(cast, scale);
+  const radius = smallRadiusOf(scale);
+  const [axis, length] =
+    plan.clientsIn === "column" ? (["y", "height"] as const) : (["x", "width"] as const);
+  const step = lane[length] / clients.length;
+  if (step < 2 * radius + label[length] + 2 * GAP) {
+    return undefined;
+  }
+  const middle = { x: lane.x + lane.width / 2, y: lane.y + lane.height / 2 };
+  const places = clients.map((_, i) => {
+    const at = { ...middle, [axis]: lane[axis] + (i + 0.5) * step - label[length] / 2 };
+    return placeAt(at, radius, axis === "y" ? "below" : "right", label);
+  });
+  return seatsOf(clients, places, facts, scale.isRoomy && zones.length > 0);
 }

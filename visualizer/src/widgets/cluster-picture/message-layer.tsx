@@ -1,10 +1,10 @@
 import { useComputedColorScheme } from "@mantine/core";
 import { useReducedMotion } from "@mantine/hooks";
-import { useEffect, useRef } from "react";
+import { useEffect, useMemo, useRef } from "react";
 import { readColors } from "../../base/palette";
 import { prepareCanvas } from "../canvas";
 import styles from "./cluster-picture.module.css";
-import { type Dot, dotsAt } from "./messages";
+import { type Dot, dotsAt, streamsOf } from "./messages";
 import type { Route } from "./routes";
 
 const COLORS = ["accent", "ok", "alert"] as const;
@@ -18,8 +18,8 @@ export function MessageLayer(props: {
 }) {
   const { routes, width, height } = props;
   const prefersStill = useReducedMotion(false, { getInitialValueInEffect: false });
-  const hasMessages = routes.some(({ wire }) => wire.flows.some((flow) => flow.perSecond > 0));
-  const isMoving = props.isMoving && hasMessages && !prefersStill;
+  const streams = useMemo(() => streamsOf(routes), [routes]);
+  const isMoving = props.isMoving && streams.length > 0 && !prefersStill;
   const scheme = useComputedColorScheme();
   const element = useRef<HTMLCanvasElement>(null);
   const seconds = useRef(0);
@@ -34,7 +34,7 @@ export function MessageLayer(props: {
     let frame = 0;
     const draw = () => {
       canvas.clearRect(0, 0, width, height);
-      for (const dot of dotsAt(routes, seconds.current)) {
+      for (const dot of dotsAt(streams, seconds.current)) {
         drawDot(canvas, dot, colors);
       }
       if (isMoving) {
@@ -46,7 +46,7 @@ export function MessageLayer(props: {
     return () => {
       cancelAnimationFrame(frame);
     };
-  }, [routes, width, height, isMoving, scheme]);
+  }, [streams, width, height, isMoving, scheme]);
 
   return <canvas ref={element} className={styles.messages} aria-hidden />;
 }

@@ -1,13 +1,19 @@
 import { describe, expect, it } from "vitest";
 import type { Machine } from "../../state/cluster-map";
 import { endActions, linkActions, nodeActions } from "./actions";
-import { figuresOf, sideCaptions, userCopyOf } from "./figures";
-import { type Box, layOut } from "./layout";
-import { dotsAt } from "./messages";
-import { pointAt, routeAt, routesOf } from "./routes";
+import { captionsOf, divisionOf } from "./division";
+import { draw } from "./drawing";
+import { type Figure, systemsOf } from "./figures";
+import { type Box, contains, distance, overlap, type Size } from "./geometry";
+import { remarksOf, userCopyOf } from "./labels";
+import type { Seat } from "./layout";
+import { dotsAt, streamsOf } from "./messages";
+import { boxesOf } from "./ring";
+import { pointAt, routeAt } from "./routes";
+import { lineHeightOf, rowsOf } from "./scales";
 import type { FaultyLink, Scene } from "./scene";
 import { node } from "./test-node";
-import { hubOf, troubledWithin, wiresOf } from "./wires";
+import { hubOf, wiresOf } from "./wires";
 
 const namesOf = (count: number) => Array.from({ length: count }, (_, i) => `etcd-${i}`);
 
@@ -52,40 +58,43 @@ function voters(count: number): Machine[] {
   });
 }
 
-function drawn(scene: Scene, width = 1000) {
-  const layout = layOut(scene, { width, height: 280 }, 60);
-  const figures = layout.cards.map(({ figure }) => figure);
-  const wires = wiresOf(scene, figures);
-  return { layout, figures, wires, routes: routesOf(wires, layout) };
+function drawn(scene: Scene, room: Size = { width: 1000, height: 500 }) {
+  const drawing = draw(scene, room);
+  const figures = drawing.layout.seats.map(({ figure }) => figure);
+  return { ...drawing, figures, wires: wiresOf(scene, figures, drawing.division) };
 }
+
+const captionTexts = (scene: Scene) =>
+  systemsOf(scene.nodes)
+    .flatMap((system) => captionsOf(system, divisionOf(scene)))
+    .map(({ text }) => text);
 
 const faultsOf = (scene: Scene) =>
   drawn(scene).wires.flatMap(({ id, fault }) => (fault === "" ? [] : `${id}: ${fault}`));
 
 /** The dots of many frames. */
 const filmOf = (scene: Scene) => {
-  const { routes } = drawn(scene);
-  return Array.from({ length: 200 }, (_, frame) => dotsAt(routes, frame * 0.37)).flat();
+  const streams = streamsOf(drawn(scene).routes);
+  return Array.from({ length: 200 }, (_, frame) => dotsAt(streams, frame * 0.37)).flat();
 };
 
 describe("the picture", () => {
   it("says which side of a partition has a majority", () => {
     const scene = sceneOf(voters(5), across(namesOf(5), ["etcd-0", "etcd-1"]).map(cut));
-    expect([...sideCaptions(scene).values()]).toEqual([
-      ["etcd: 3 of 5, a majority"],
-      ["etcd: 2 of 5, no majority"],
-    ]);
+    expect(captionTexts(scene)).toEqual(["3 of 5, a majority", "2 of 5, no majority"]);
     expect(drawn(scene).wires.filter(({ isInGap }) => isInGap)).toHaveLength(6);
   });
 
   it("says what is left after the loss of a server", () => {
     const down = node("etcd-0", [], { status: "down" });
-    const captionsOf = (nodes: Machine[]) => [...sideCaptions(sceneOf(nodes, [])).values()].flat();
-    expect(captionsOf(voters(3))).toEqual([]);
-    expect(captionsOf([down, ...voters(3).slice(1)])).toEqual(["etcd: 2 of 3, a majority"]);
+    const textsOf = (nodes: Machine[]) => captionTexts(sceneOf(nodes, []));
+    expect(textsOf(voters(3))).toEqual([]);
+    expect(textsOf([down, ...voters(3).slice(1)])).toEqual(["2 of 3, a majority"]);
     const mysql = { role: "mysql", roleLabel: "mysql" };
     const replica = node("mysql-1", [], { ...mysql, replicationRole: "replica" });
-    expect(captionsOf([{ ...down, ...mysql }, replica])).toEqual(["mysql: 1 of 2, no primary"]);
+    expect(textsOf([{ ...down, ...mysql, name: "mysql-0" }, replica])).toEqual([
+      "1 of 2, no primary",
+    ]);
   });
 
   it("points out the node at which faulty links meet, but neither end of a single one", () => {
@@ -125,7 +134,7 @@ describe("the picture", () => {
   it("does not call the links of a machine without power a partition", () => {
     const nodes = [node("etcd-0", [], { status: "off" }), ...voters(3).slice(1)];
     const scene = sceneOf(nodes, across(namesOf(3), ["etcd-0"]).map(cut));
-    expect(drawn(scene).layout.gaps).toEqual([]);
+    expect(drawn(scene).areas).toEqual([]);
     expect(drawn(scene).wires.map(({ state }) => state)).toEqual(["dead", "dead", "healthy"]);
   });
 
@@ -144,18 +153,59 @@ describe("the picture", () => {
     expect(film.filter(({ isLost }) => isLost).length / film.length).toBeCloseTo(0.15, 1);
   });
 
-  it("groups a large cluster, except the nodes that stand out", () => {
+  it("lets neighbors of a large cluster share a figure, and names the nodes that stand out", () => {
     const nodes = voters(50).map((each) =>
       each.name === "etcd-7" ? { ...each, clockOffsetSeconds: -30 } : each,
     );
-    const { figures } = drawn(sceneOf(nodes, across(namesOf(50), ["etcd-9"]).map(lossy)));
-    expect(figures.map(({ id, names }) => `${id} ×${names.length}`).sort()).toEqual([
-      "client-0 ×1",
-      "etcd-0 ×1",
-      "etcd-1 ×47",
-      "etcd-7 ×1",
-      "etcd-9 ×1",
+    const scene = sceneOf(nodes, across(namesOf(50), ["etcd-9"]).map(lossy));
+    const { figures, facts, troubled, routes } = drawn(scene);
+    expect(figures.length).toBeLessThanOrEqual(25);
+    expect(
+      remarksOf({ name: "etcd", servers: nodes }, facts).map(({ line, names }) => [
+        line.text,
+        names,
+      ]),
+    ).toEqual([
+      ["leader", ["etcd-0"]],
+      ["30s behind", ["etcd-7"]],
     ]);
+    expect([...troubled].map(({ names }) => names.includes("etcd-9"))).toEqual([true]);
+    expect(routes.filter(({ hasLabel }) => hasLabel).length).toBeLessThanOrEqual(2);
+    expect(dotsAt(streamsOf(routes), 0).length).toBeLessThanOrEqual(80);
+  });
+
+  it("gives each system a frame, and each service of a role", () => {
+    const named = (role: string, roleLabel: string, names: string[]) =>
+      names.map((name) => node(name, [], { role, roleLabel }));
+    const nodes = [
+      ...named("postgres", "PostgreSQL", ["postgres-0", "postgres-1"]),
+      ...named("service", "service", ["web-0", "web-1", "orders-0"]),
+    ];
+    const { frames } = drawn(sceneOf(nodes, [])).layout;
+    expect(frames.map(({ system, seats }) => `${system.name} ${seats.length}`)).toEqual([
+      "PostgreSQL 2",
+      "web 2",
+      "orders 1",
+    ]);
+  });
+
+  it("moves no node when a clock goes wrong or the leader stops", () => {
+    const placesOf = (nodes: Machine[], silentLeaders: { name: string; role: "leader" }[] = []) => {
+      const picture = { clients: [], connections: [], silentLeaders };
+      return drawn({ ...sceneOf(nodes, []), picture }).layout.seats.map(({ x, y }) => [x, y]);
+    };
+    const others = voters(5).slice(1);
+    const before = placesOf(voters(5));
+    expect(placesOf([node("etcd-0", [], { clockOffsetSeconds: -30 }), ...others])).toEqual(before);
+    const down = node("etcd-0", [], { status: "off" });
+    expect(placesOf([down, ...others], [{ name: "etcd-0", role: "leader" }])).toEqual(before);
+  });
+
+  it("scrolls in a room that is too small, and draws a map without servers", () => {
+    const { layout } = drawn(sceneOf(voters(5), []), { width: 40, height: 0 });
+    expect(layout.seats).toHaveLength(6);
+    expect(layout.width).toBeGreaterThan(40);
+    expect(drawn(sceneOf([], [])).figures.map(({ id }) => id)).toEqual(["client-0"]);
   });
 
   it("offers commands that fit the state, and the end of each active fault", () => {
@@ -179,98 +229,151 @@ describe("the picture", () => {
   });
 });
 
-/** A cluster with random zones, states, clocks, a partition and lossy links. */
+/** A cluster with random zones, states, clocks, a partition and lossy links, in a random room. */
 function randomScene(seed: number) {
   let state = seed * 7919;
   const below = (limit: number) => {
     state = (state * 48_271) % 2_147_483_647;
     return state % limit;
   };
-  const count = 2 + below(seed % 4 === 0 ? 30 : 8);
-  const nodes = voters(count).map((each): Machine => ({
+  const count = 2 + below(seed % 5 === 0 ? 30 : 8);
+  const stores = Array.from({ length: below(5) }, (_, i) =>
+    node(`store-${i}`, [], { role: "store", roleLabel: "store" }),
+  );
+  const nodes = [...voters(count), ...stores].map((each): Machine => ({
     ...each,
     region: `zone-${below(3)}`,
     status: below(8) === 0 ? "down" : "running",
     clockOffsetSeconds: below(6) === 0 ? below(20) - 10 : 0,
   }));
-  const minority = namesOf(count).filter(() => seed % 2 === 0 && below(3) === 0);
+  const minority = namesOf(count).filter(() => seed % 3 !== 0 && below(3) === 0);
   const sameSide = pairsOf(namesOf(count).filter((name) => !minority.includes(name)));
   const links = [
     ...across(namesOf(count), minority).map(cut),
     ...sameSide.filter(() => below(20) === 0).map(lossy),
   ];
-  return { scene: sceneOf(nodes, links), minority, width: 480 + below(900) };
+  const room = { width: 450 + below(650), height: 262 + below(420) };
+  return { scene: sceneOf(nodes, links), minority, room };
 }
 
-const overlap = (a: Box, b: Box) =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const isInside = (inner: Box, outer: Box) =>
+  inner.x >= outer.x &&
+  inner.y >= outer.y &&
+  inner.x + inner.width <= outer.x + outer.width &&
+  inner.y + inner.height <= outer.y + outer.height;
 
 describe("the picture of a random cluster", () => {
   const cases = Array.from({ length: 60 }, (_, i) => randomScene(i + 1)).map((each) => ({
     ...each,
-    ...drawn(each.scene, each.width),
+    ...drawn(each.scene, each.room),
   }));
 
-  it("has each machine on one card, whose text is true of it", () => {
-    for (const { scene, figures } of cases) {
+  it("has each machine in one figure of its system and zone, and the zones in one piece", () => {
+    for (const { scene, figures, layout } of cases) {
       expect(figures.flatMap(({ names }) => names).sort()).toEqual(
-        figuresOf(scene, "none")
-          .map(({ id }) => id)
-          .sort(),
+        ["client-0", ...scene.nodes.map(({ name }) => name)].sort(),
       );
-      for (const { servers, zone } of figures) {
-        const facts = servers.map((each) =>
-          [each.status, each.consensus?.role, Math.sign(each.clockOffsetSeconds ?? 0)].join(),
-        );
-        expect(new Set(facts).size).toBeLessThanOrEqual(1);
-        expect(servers.filter(({ region }) => zone !== "" && region !== zone)).toEqual([]);
+      for (const { system, seats } of layout.frames) {
+        for (const { servers, zone } of seats.map(({ figure }) => figure)) {
+          expect(servers.filter((s) => s.region !== zone || s.role !== system.name)).toEqual([]);
+        }
+        const zones = seats.map(({ figure }) => figure.zone);
+        expect(zones.filter((zone, i) => zone !== zones[i - 1])).toEqual([...new Set(zones)]);
       }
     }
   });
 
-  it("keeps cards apart, inside the picture and clear of links", () => {
+  it("fills its room, and keeps circles and labels apart and inside their frames", () => {
+    for (const { layout, room } of cases) {
+      expect({ width: layout.width, height: layout.height }).toEqual(room);
+      const boxes = layout.seats.flatMap(boxesOf);
+      expect(boxes.filter((box) => boxes.some((b) => b !== box && overlap(box, b)))).toEqual([]);
+      const outside = [...boxes, ...layout.frames].filter(
+        (b) => !isInside(b, { x: 0, y: 0, ...room }),
+      );
+      expect(outside).toEqual([]);
+      for (const frame of layout.frames) {
+        expect(frame.seats.flatMap(boxesOf).filter((box) => !isInside(box, frame))).toEqual([]);
+      }
+    }
+  });
+
+  it("has room for the whole text of each label", () => {
+    for (const { seats, scale } of cases.map(({ layout }) => layout)) {
+      const overfull = seats.filter(
+        ({ label, lines }) =>
+          label && rowsOf(lines, label.width, scale) * lineHeightOf(scale) > label.height,
+      );
+      expect(overfull).toEqual([]);
+    }
+  });
+
+  it("keeps the links of a ring with labels clear of its other circles", () => {
     for (const { layout, routes } of cases) {
-      const points = routes.flatMap((route) => [0.1, 0.5, 0.9].map((t) => pointAt(route, t)));
-      for (const card of layout.cards) {
-        expect(layout.cards.filter((other) => overlap(card, other))).toEqual([card]);
-        expect(card.x >= 0 && card.x + card.width <= layout.width).toBe(true);
-        expect(points.filter((at) => overlap(card, { ...at, width: 0, height: 0 }))).toEqual([]);
-      }
-    }
-  });
-
-  it("has a gap between running servers exactly if the partition separates them", () => {
-    for (const { layout, minority } of cases) {
-      const placed = layout.cards.flatMap(({ figure, x }) =>
-        figure.servers
-          .filter(({ status }) => status === "running")
-          .map(({ name }) => ({
-            isInMinority: minority.includes(name),
-            gapsBefore: layout.gaps.filter((gap) => gap.x < x).length,
-          })),
+      const circles = layout.seats.filter(({ label }) => label);
+      const points = routes
+        .filter(({ isInner }) => isInner)
+        .flatMap((route) => [0.1, 0.3, 0.5, 0.7, 0.9].map((t) => pointAt(route, t)));
+      const crossed = circles.filter((seat) =>
+        points.some((at) => distance(at, seat) < seat.radius),
       );
-      for (const { isInMinority, gapsBefore } of placed) {
-        expect(placed.map((other) => other.gapsBefore === gapsBefore)).toEqual(
-          placed.map((other) => other.isInMinority === isInMinority),
-        );
-      }
+      expect(crossed).toEqual([]);
     }
-    expect(cases.filter(({ layout }) => layout.gaps.length > 0).length).toBeGreaterThan(10);
   });
 
-  it("shows every fault between running servers, and no other", () => {
-    for (const { scene, figures, wires } of cases) {
-      const idOf = (name: string) => figures.find(({ names }) => names.includes(name))?.id ?? "";
+  it("keeps every node in its place when it is cut off", () => {
+    const placesOf = ({ seats }: { seats: readonly Seat[] }) =>
+      seats.map(({ figure, x, y }) => ({ names: figure.names, x, y }));
+    for (const { scene, layout, room } of cases) {
+      expect(placesOf(layout)).toEqual(placesOf(draw(sceneOf(scene.nodes, []), room).layout));
+    }
+  });
+
+  it("draws a border around exactly the servers that are cut off from a majority", () => {
+    for (const { scene, layout, areas, minority } of cases) {
+      const members = scene.nodes.filter(({ role }) => role === "etcd");
+      const running = members.filter(({ status }) => status === "running").map(({ name }) => name);
+      const sideOf = (name: string) =>
+        running.filter((other) => minority.includes(other) === minority.includes(name));
+      const isDivided = running.some((name) => sideOf(name).length < running.length);
+      const isLost = (name: string) =>
+        isDivided && running.includes(name) && 2 * sideOf(name).length <= members.length;
+      for (const seat of layout.seats) {
+        const borders = areas.filter(
+          ({ isCutOff, shapes }) => isCutOff && shapes.some((shape) => contains(shape, seat)),
+        );
+        expect(borders).toHaveLength(Number(seat.figure.names.some(isLost)));
+      }
+      const hasMajority = running.some((name) => 2 * sideOf(name).length > members.length);
+      if (isDivided) {
+        expect(captionTexts(scene).some((text) => text.endsWith(", a majority"))).toBe(hasMajority);
+      }
+    }
+    expect(cases.filter(({ areas }) => areas.length > 0).length).toBeGreaterThan(20);
+  });
+
+  it("shows every lossy link between running servers, and no fault on another", () => {
+    for (const { scene, figures, routes, troubled } of cases) {
+      const figureOf = (name: string) => figures.find(({ names }) => names.includes(name));
       const isUp = (name: string) =>
         scene.nodes.some((each) => each.name === name && each.status === "running");
-      const expected = (scene.links ?? [])
-        .filter(({ from, to }) => isUp(from) && isUp(to))
-        .map(({ from, to }) => [idOf(from), idOf(to)].sort().join());
-      const shown = [
-        ...wires.filter(({ fault }) => fault !== "").map(({ a, b }) => [a.id, b.id].sort().join()),
-        ...[...troubledWithin(scene, figures)].map(({ id }) => [id, id].join()),
-      ];
-      expect(new Set(shown)).toEqual(new Set(expected));
+      const links = (scene.links ?? []).filter(({ from, to }) => isUp(from) && isUp(to));
+      const keyOf = (...ends: (Figure | undefined)[]) =>
+        ends
+          .map((end) => end?.id ?? "")
+          .sort()
+          .join();
+      const faulty = new Set(links.map(({ from, to }) => keyOf(figureOf(from), figureOf(to))));
+      const shown = routes
+        .filter(({ wire }) => wire.fault !== "")
+        .map(({ wire }) => keyOf(wire.a, wire.b));
+      expect(shown.filter((key) => !faulty.has(key))).toEqual([]);
+      const unseen = links
+        .filter((link) => !link.cut)
+        .map(({ from, to }) => [figureOf(from), figureOf(to)])
+        .filter((ends) => !shown.includes(keyOf(...ends)))
+        .filter((ends) => !ends.every((end) => end && troubled.has(end)));
+      expect(unseen).toEqual([]);
     }
   });
 });

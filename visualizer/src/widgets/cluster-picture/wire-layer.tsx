@@ -1,10 +1,10 @@
 import { type MouseEvent, useState } from "react";
 import styles from "./cluster-picture.module.css";
 import type { Layout } from "./layout";
-import { looseEnds, pathOf, pointAt, type Route, routeAt } from "./routes";
+import { looseEnds, pathOf, type Route, routeAt } from "./routes";
 import type { Step } from "./scene";
 
-/** The links and the gaps of a partition. The picture repeats both as text. */
+/** The links. The picture repeats their faults as text. */
 export function WireLayer(props: {
   layout: Layout;
   routes: readonly Route[];
@@ -46,11 +46,13 @@ export function WireLayer(props: {
         }
       }}
     >
-      {layout.gaps.map(({ side, x }) => (
-        <path key={side} className={styles.tear} d={zigzag(x, 26, layout.height - 24)} />
-      ))}
       {byState.map((route) => (
-        <g key={route.wire.id} data-wire={route.wire.id} data-state={route.wire.state}>
+        <g
+          key={route.wire.id}
+          data-wire={route.wire.id}
+          data-state={route.wire.isInGap ? "partitioned" : route.wire.state}
+          data-inner={route.isInner}
+        >
           <path className={styles.wire} d={visiblePath(route)} />
           {route.wire.id === hovered && <path className={styles.hovered} d={pathOf(route)} />}
         </g>
@@ -68,14 +70,6 @@ function visiblePath(route: Route): string {
   return pathOf(route, 0, before) + pathOf(route, after, 1);
 }
 
-function zigzag(x: number, top: number, bottom: number): string {
-  const corners = Array.from(
-    { length: Math.floor((bottom - top) / 12) + 1 },
-    (_, i) => `${x + (i % 2 === 0 ? -6 : 6)} ${top + 12 * i}`,
-  );
-  return `M${corners.join("L")}`;
-}
-
 function Arrow({ routes, step }: { routes: readonly Route[]; step: Step }) {
   const sender = step.sender ?? "";
   const route = routes.find(({ wire: { a, b } }) =>
@@ -87,8 +81,8 @@ function Arrow({ routes, step }: { routes: readonly Route[]; step: Step }) {
     return null;
   }
   const isReverse = route.wire.b.names.includes(sender);
-  const tip = pointAt(route, isReverse ? 0 : 1);
-  const degrees = (Math.atan2(tip.y - route.control.y, tip.x - route.control.x) * 180) / Math.PI;
+  const [tail, tip] = isReverse ? [route.end, route.start] : [route.start, route.end];
+  const degrees = (Math.atan2(tip.y - tail.y, tip.x - tail.x) * 180) / Math.PI;
   return (
     <g className={styles.arrow}>
       <path d={pathOf(route)} fill="none" />

@@ -1,4 +1,5 @@
 import type { Schema } from "../../api/client";
+import { type Division, explains } from "./division";
 import { type Figure, troubledLinks } from "./figures";
 import { faultText } from "./partitions";
 import type { FaultyLink, Scene } from "./scene";
@@ -14,7 +15,7 @@ export interface Wire {
   readonly state: "healthy" | "dead" | "cut" | "impaired";
   /** Its faults in words; empty if it has none. */
   readonly fault: string;
-  /** Whether a partition cuts all of it, in both directions, so that the gap explains it. */
+  /** Whether its only faults are the cuts of a partition, whose border explains them. */
   readonly isInGap: boolean;
   /** From `a` to `b`, and back. */
   readonly flows: readonly [Flow, Flow];
@@ -34,24 +35,34 @@ interface Direction {
   readonly faults: FaultyLink[];
 }
 
-export function wiresOf(scene: Scene, figures: readonly Figure[]): Wire[] {
+export function wiresOf(scene: Scene, figures: readonly Figure[], division: Division): Wire[] {
   const directions = directionsOf(scene, figures);
   return figures.flatMap((a, i) =>
     figures.slice(i + 1).flatMap((b) => {
       const there = directions.get(keyOf(a, b));
       const back = directions.get(keyOf(b, a));
-      return there || back ? [wireOf(scene, a, b, there ?? empty(), back ?? empty())] : [];
+      return there || back
+        ? [wireOf(scene, division, [a, b], there ?? empty(), back ?? empty())]
+        : [];
     }),
   );
 }
 
 /** The figures with a faulty link between two of their own machines, which no wire can show. */
-export function troubledWithin(scene: Scene, figures: readonly Figure[]): Set<Figure> {
+export function troubledWithin(
+  scene: Scene,
+  figures: readonly Figure[],
+  division: Division,
+): Set<Figure> {
   const directions = directionsOf(scene, figures);
-  return new Set(figures.filter((each) => directions.get(keyOf(each, each))?.faults.length));
+  return new Set(
+    figures.filter((each) =>
+      directions.get(keyOf(each, each))?.faults.some((link) => !explains(division, link)),
+    ),
+  );
 }
 
-/** The figure at which all faulty links meet, if there are several outside a gap. */
+/** The figure at which all faulty links meet, if there are several besides those of a partition. */
 export function hubOf(wires: readonly Wire[]): Figure | undefined {
   const [first, ...others] = wires.filter(({ fault, isInGap }) => fault !== "" && !isInGap);
   return first && others.length > 0
@@ -88,12 +99,21 @@ export function isRunning(figure: Figure): boolean {
   return figure.servers.every(({ status }) => status === "running");
 }
 
-function wireOf(scene: Scene, a: Figure, b: Figure, there: Direction, back: Direction): Wire {
+function wireOf(
+  scene: Scene,
+  division: Division,
+  [a, b]: [Figure, Figure],
+  there: Direction,
+  back: Direction,
+): Wire {
   const isReport = scene.links === undefined;
-  const hasFault = there.faults.length + back.faults.length > 0;
+  const faults = [...there.faults, ...back.faults];
+  const hasFault = faults.length > 0;
   const isCutBothWays = [there, back].every((each) => isCut(each) || !isKnown(each));
   const plainState = isRunning(a) && isRunning(b) ? "healthy" : "dead";
-  const faultyState = isCutBothWays || (isReport && a.side !== b.side) ? "cut" : "impaired";
+  const isExplained = hasFault && faults.every((link) => explains(division, link));
+  const isShared = a.names.length + b.names.length > 2;
+  const faultyState = isCutBothWays || (isReport && isExplained) ? "cut" : "impaired";
   const state = hasFault ? faultyState : plainState;
   const seconds = scene.picture?.windowSeconds ?? 0;
   return {
@@ -102,7 +122,7 @@ function wireOf(scene: Scene, a: Figure, b: Figure, there: Direction, back: Dire
     b,
     state,
     fault: isReport && hasFault ? "No contact" : faultsOf(a, b, there, back),
-    isInGap: state === "cut" && a.side !== b.side,
+    isInGap: isExplained && (state === "cut" || isShared),
     flows: [flowOf(there, a, b, seconds), flowOf(back, b, a, seconds)],
   };
 }
