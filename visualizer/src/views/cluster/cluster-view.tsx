@@ -1,5 +1,4 @@
-import { Button, SegmentedControl } from "@mantine/core";
-import { useLocalStorage } from "@mantine/hooks";
+import { SegmentedControl } from "@mantine/core";
 import { useState } from "react";
 import { stopwatch } from "../../base/time";
 import { useSandbox } from "../../state/sandbox";
@@ -43,10 +42,6 @@ export default function ClusterView() {
   const { isTrainer, isOver } = useSandbox();
   const [selected, select] = useUrlParameter("node");
   const [tab, setTab] = useUrlParameter("show");
-  const [hasPicture, setPicture] = useLocalStorage({
-    key: "skew cluster picture",
-    defaultValue: true,
-  });
   const filter = { ...chosen, role: chosen.role || (scene?.groups?.[0]?.role ?? "") };
   const stepping = useStepping(filter, scene?.commands ?? 0);
   if (!scene) {
@@ -72,17 +67,6 @@ export default function ClusterView() {
   const side = (
     <div className={styles.tabs}>
       <time className="dim">at {stopwatch(virtualSeconds, step ? 4 : 1)}</time>
-      {shown === "nodes" && (
-        <Button
-          size="compact-xs"
-          variant="subtle"
-          onClick={() => {
-            setPicture(!hasPicture);
-          }}
-        >
-          {hasPicture ? "Hide" : "Show"} the picture
-        </Button>
-      )}
       {switcher}
     </div>
   );
@@ -103,7 +87,7 @@ export default function ClusterView() {
           )}
           {traffic && shown === "calls" && <CallTable traffic={traffic} />}
           {shown === "nodes" && (
-            <Nodes {...{ scene, stepping, filter, setFilter, hasPicture, selected, select }} />
+            <Nodes {...{ scene, stepping, filter, setFilter, selected, select }} />
           )}
         </Panel>
         <div className={styles.side}>

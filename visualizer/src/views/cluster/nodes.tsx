@@ -18,7 +18,6 @@ export function Nodes(props: {
   stepping: Stepping;
   filter: StepFilter;
   setFilter: (filter: StepFilter) => void;
-  hasPicture: boolean;
   selected: string | undefined;
   select: (node: string | undefined) => void;
 }) {
@@ -41,11 +40,9 @@ export function Nodes(props: {
         />
       )}
       <div className={styles.groups}>
-        {props.hasPicture && (
-          <div className={styles.picture}>
-            <ClusterPicture scene={shown} step={step} selected={selected} select={select} />
-          </div>
-        )}
+        <div className={styles.picture}>
+          <ClusterPicture scene={shown} step={step} selected={selected} select={select} />
+        </div>
         {[...byRole(nodes)].map(([role, members]) => (
           <Group
             key={role}
