@@ -34,12 +34,15 @@ export interface Layout {
 }
 
 /** The width of each of the two columns of times. */
-export const GUTTER = 88;
+export const GUTTER = 96;
 export const HEADER_HEIGHT = 56;
 
 const MIN_LANE_WIDTH = 62;
 const MAX_LANE_WIDTH = 190;
 const HEIGHTS = { row: 25, heading: 22, holdings: 44 };
+const MIN_ROW_HEIGHT = 21;
+/** Smaller text would be hard to read, so a diagram that needs less scrolls. */
+const MIN_SCALE = 0.75;
 const MIN_GAP: Seconds = 0.5;
 const MIN_CLOCK_ERROR: Seconds = 0.01;
 
@@ -51,8 +54,18 @@ const TITLES: Readonly<Record<Row["subject"], string>> = {
   read: "A later read",
 };
 
+/** Fits a diagram into a box, first with closer rows, and then at a smaller scale. */
+export function fit(diagram: Diagram, width: number, height: number) {
+  const roomy = layOut(diagram, width);
+  const excess = Math.max(roomy.height - height, 0) / Math.max(diagram.rows.length, 1);
+  const rowHeight = Math.max(HEIGHTS.row - excess, MIN_ROW_HEIGHT);
+  const tight = layOut(diagram, width, rowHeight);
+  const scale = Math.max(Math.min(1, width / tight.width, height / tight.height), MIN_SCALE);
+  return { layout: layOut(diagram, width / scale, rowHeight), scale };
+}
+
 /** Rows are evenly spaced, because their gaps range from microseconds to minutes. */
-export function layOut(diagram: Diagram, available: number): Layout {
+export function layOut(diagram: Diagram, available: number, rowHeight = HEIGHTS.row): Layout {
   const { servers } = diagram;
   const clients = clientLanes(diagram);
   const names = [...clients, ...servers.map(({ name }) => name)];
@@ -61,10 +74,11 @@ export function layOut(diagram: Diagram, available: number): Layout {
   const placeOf = (node: string) => Math.max(0, names.indexOf(node));
   const xOf = (node: string) => GUTTER + (placeOf(node) + 0.5) * laneWidth;
 
+  const heights = { ...HEIGHTS, row: rowHeight };
   let height = HEADER_HEIGHT;
   const bands = contentsOf(diagram).map((content) => {
-    height += HEIGHTS[content.type];
-    return { ...content, y: height - HEIGHTS[content.type] / 2 };
+    height += heights[content.type];
+    return { ...content, y: height - heights[content.type] / 2 };
   });
   const lane = (name: string, title: string): Lane => ({
     name,

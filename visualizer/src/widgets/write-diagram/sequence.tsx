@@ -1,5 +1,6 @@
 import {
   type Diagram,
+  fit,
   GUTTER,
   hasWrongClock,
   HEADER_HEIGHT,
@@ -8,26 +9,26 @@ import {
   labelOf,
   type Lane,
   type Layout,
-  layOut,
   type Row,
   timeOfDay,
 } from "./layout";
 import styles from "./writes.module.css";
 
-const CHARACTER_WIDTH = 6.7;
+const CHARACTER_WIDTH = 6.4;
 const NOTE_HEIGHT = 19;
 const HEAD = 7;
 
 /** Draws a write with time running down. `Transcript` says the same in words. */
-export function Sequence(props: { diagram: Diagram; width: number }) {
+export function Sequence(props: { diagram: Diagram; width: number; height: number }) {
   const { diagram } = props;
-  const layout = layOut(diagram, props.width);
+  const { layout, scale } = fit(diagram, props.width, props.height);
   const { width, height } = layout;
   return (
     <svg
       className={styles.sequence}
-      width={width}
-      height={height}
+      viewBox={`0 0 ${width} ${height}`}
+      width={Math.floor(width * scale)}
+      height={Math.floor(height * scale)}
       role="img"
       aria-label={`Sequence diagram. ${diagram.headline}. Its rows are listed below.`}
     >

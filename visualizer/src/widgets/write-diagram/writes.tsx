@@ -6,7 +6,6 @@ import { useSandbox } from "../../state/sandbox";
 import { useUrlParameter } from "../../state/url-parameter";
 import { Empty } from "../empty";
 import { ErrorMessage } from "../error-message";
-import { ScrollRegion } from "../scroll-region";
 import { choices, chosenId, operationText, type WriteList, type WriteSummary } from "./choices";
 import type { Diagram } from "./layout";
 import { useDiagram, useWriteList } from "./queries";
@@ -137,19 +136,29 @@ function Replaying() {
 
 function Figure(props: { diagram: Diagram }) {
   const { diagram } = props;
-  const { ref, width } = useElementSize();
+  const { ref, width, height } = useElementSize<HTMLDivElement>();
   return (
-    <div ref={ref} className={styles.figure}>
-      <div className={styles.conclusion} data-fate={diagram.write.fate} role="status">
-        <p>
-          <b>{diagram.headline}</b> <code>{operationText(diagram.write)}</code>
-        </p>
-        <p>{diagram.explanation.join(" ")}</p>
+    <div className={styles.figure}>
+      <div className={styles.words} role="group" aria-label="Explanation" tabIndex={0}>
+        <div className={styles.conclusion} data-fate={diagram.write.fate} role="status">
+          <p>
+            <b>{diagram.headline}</b> <code>{operationText(diagram.write)}</code>
+          </p>
+          {diagram.explanation.map((sentence) => (
+            <p key={sentence}>{sentence} </p>
+          ))}
+        </div>
+        <Transcript diagram={diagram} />
       </div>
-      <ScrollRegion label="Sequence diagram">
-        <Sequence diagram={diagram} width={Math.floor(width)} />
-      </ScrollRegion>
-      <Transcript diagram={diagram} />
+      <div
+        ref={ref}
+        className={styles.drawing}
+        role="region"
+        aria-label="Sequence diagram"
+        tabIndex={0}
+      >
+        {height > 0 && <Sequence diagram={diagram} width={width} height={height} />}
+      </div>
     </div>
   );
 }
