@@ -3,7 +3,8 @@ import { screenshot, soakTest } from "./browser";
 
 soakTest("the manual is linked, searched and read", async ({ open }) => {
   const ui = await open("/");
-  const address = await ui.getByRole("link", { name: "Manual", exact: true }).getAttribute("href");
+  await ui.getByRole("button", { name: "Help and theme" }).click();
+  const address = await ui.getByRole("menuitem", { name: "Manual" }).getAttribute("href");
   expect(address).toMatch(/\/manual\/$/);
 
   const page = await open("/manual");

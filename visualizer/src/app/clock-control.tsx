@@ -8,6 +8,7 @@ import { useClock, useSandbox } from "../state/sandbox";
 import styles from "./clock-control.module.css";
 
 const SPEEDS = [0.01, 0.1, 1, 10, 60, 1000] as const;
+const STEP = { action: "step", by: "1s" } as const;
 
 /** The sandbox's clock, with controls for trainers. */
 export function ClockControl() {
@@ -15,7 +16,7 @@ export function ClockControl() {
   const reading = useClock();
   return (
     <div className={styles.clock} role="group" aria-label="Sandbox clock">
-      {isTrainer && reading.state !== "over" && <PlaybackButtons />}
+      {isTrainer && reading.state !== "over" && <PlaybackButton />}
       <Time />
       {reading.state === "over" ? (
         <span className={styles.state}>ended</span>
@@ -61,7 +62,7 @@ function Time() {
   );
 }
 
-function PlaybackButtons() {
+function PlaybackButton() {
   const reading = useClock();
   const control = useClockControl();
   const isPaused = reading.state === "paused";
@@ -69,7 +70,7 @@ function PlaybackButtons() {
     control({ action: isPaused ? "resume" : "pause" });
   };
   const step = () => {
-    control({ action: "step", by: "1s" });
+    control(STEP);
   };
   const change = (up: boolean) => {
     const next = up
@@ -99,22 +100,13 @@ function PlaybackButtons() {
   ]);
   const label = isPaused ? "Resume" : "Pause";
   return (
-    <>
-      <Tooltip label={`${label} (Space)`}>
-        <ActionIcon variant="default" aria-label={label} onClick={toggle}>
-          <svg viewBox="0 0 16 16" width={14} height={14} fill="currentColor" aria-hidden>
-            <path d={isPaused ? "M4 2v12l10-6z" : "M3 2h4v12H3zM9 2h4v12H9z"} />
-          </svg>
-        </ActionIcon>
-      </Tooltip>
-      <Tooltip label="Step one second (.)">
-        <ActionIcon variant="default" aria-label="Step one second" onClick={step}>
-          <svg viewBox="0 0 16 16" width={14} height={14} fill="currentColor" aria-hidden>
-            <path d="M3 2v12l8-6zM11 2h2v12h-2z" />
-          </svg>
-        </ActionIcon>
-      </Tooltip>
-    </>
+    <Tooltip label={`${label} (Space)`}>
+      <ActionIcon variant="default" aria-label={label} onClick={toggle}>
+        <svg viewBox="0 0 16 16" width={14} height={14} fill="currentColor" aria-hidden>
+          <path d={isPaused ? "M4 2v12l10-6z" : "M3 2h4v12H3zM9 2h4v12H9z"} />
+        </svg>
+      </ActionIcon>
+    </Tooltip>
   );
 }
 
@@ -124,13 +116,23 @@ function Speed() {
   const [custom, setCustom] = useState("");
   const [opened, setOpened] = useState(false);
   return (
-    <Menu opened={opened} onChange={setOpened} position="bottom-end" width={176}>
+    <Menu opened={opened} onChange={setOpened} position="bottom-end" width={192}>
       <Menu.Target>
         <UnstyledButton className={styles.speed} aria-label={`Speed: ${speedText(speed)}`}>
           {speedText(speed)} <span aria-hidden>▾</span>
         </UnstyledButton>
       </Menu.Target>
       <Menu.Dropdown>
+        <Menu.Item
+          closeMenuOnClick={false}
+          rightSection={<kbd aria-hidden>.</kbd>}
+          onClick={() => {
+            control(STEP);
+          }}
+        >
+          Step one second
+        </Menu.Item>
+        <Menu.Divider />
         <Menu.Label>Virtual seconds per second</Menu.Label>
         {SPEEDS.map((each) => (
           <Menu.Item

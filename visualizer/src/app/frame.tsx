@@ -1,12 +1,9 @@
-import { ActionIcon, Tooltip } from "@mantine/core";
 import type { ReactNode } from "react";
 import { Link } from "wouter";
-import { absoluteUrl } from "../base/base-path";
 import { AccountMenu } from "./account-menu";
 import styles from "./frame.module.css";
+import { HelpMenu } from "./help-menu";
 import iconUrl from "./icon.svg";
-import { KeyHelpButton } from "./key-help";
-import { ThemeButton } from "./theme-button";
 
 /** The layout around every view. */
 export function Frame(props: {
@@ -31,9 +28,7 @@ export function Frame(props: {
         {props.controls && <div className={styles.controls}>{props.controls}</div>}
         <div className={styles.tools}>
           <AccountMenu isCompact={props.controls !== undefined} />
-          {props.controls === undefined && <ManualLink />}
-          <ThemeButton />
-          <KeyHelpButton />
+          <HelpMenu />
         </div>
       </header>
       {props.strip}
@@ -41,26 +36,5 @@ export function Frame(props: {
         {props.children}
       </main>
     </div>
-  );
-}
-
-/** The header has no room for it in a sandbox or on a phone. */
-function ManualLink() {
-  return (
-    <Tooltip label="Manual">
-      <ActionIcon
-        component="a"
-        visibleFrom="sm"
-        href={absoluteUrl("/manual/")}
-        target="_blank"
-        variant="subtle"
-        color="gray"
-        aria-label="Manual"
-      >
-        <svg aria-hidden width={16} height={16} fill="none" stroke="currentColor">
-          <path d="M8 3.5c-2-1-4-1-6.5-1v10c2.5 0 4.5 0 6.5 1 2-1 4-1 6.5-1v-10c-2.5 0-4.5 0-6.5 1v10" />
-        </svg>
-      </ActionIcon>
-    </Tooltip>
   );
 }

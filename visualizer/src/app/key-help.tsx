@@ -1,4 +1,4 @@
-import { ActionIcon, Modal, Tooltip } from "@mantine/core";
+import { Modal } from "@mantine/core";
 import { useSyncExternalStore } from "react";
 import { useKeyGroups, useKeys } from "../state/keys";
 import styles from "./key-help.module.css";
@@ -35,9 +35,7 @@ export function KeyHelp() {
     {
       key: "?",
       label: "Show keyboard shortcuts",
-      run: () => {
-        show(true);
-      },
+      run: showKeyHelp,
     },
   ]);
   const titles = [...new Set(groups.map((group) => group.title))];
@@ -72,19 +70,6 @@ export function KeyHelp() {
   );
 }
 
-export function KeyHelpButton() {
-  return (
-    <Tooltip label="Keyboard shortcuts (?)">
-      <ActionIcon
-        variant="subtle"
-        color="gray"
-        aria-label="Keyboard shortcuts"
-        onClick={() => {
-          show(true);
-        }}
-      >
-        <span aria-hidden>?</span>
-      </ActionIcon>
-    </Tooltip>
-  );
+export function showKeyHelp(): void {
+  show(true);
 }

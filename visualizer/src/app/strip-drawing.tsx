@@ -8,14 +8,14 @@ import { Glyph, GLYPH_SIZE } from "../widgets/glyph";
 import styles from "./context-strip.module.css";
 import { durationsPath, iconsOf } from "./strip-marks";
 
-export const STRIP_HEIGHT = 56;
+export const STRIP_HEIGHT = 48;
 
 const ICONS_TOP = 4;
 const ALERTS_TOP = 17;
-const BARS_TOP = 23;
-const BARS_HEIGHT = 19;
-const LABEL_BASE = 53;
-const LABEL_WIDTH = 72;
+const BARS_TOP = 22;
+const BARS_HEIGHT = 12;
+const LABEL_BASE = 45;
+const LABEL_WIDTH = 120;
 
 /** Line thickness by severity. */
 const ALERT_HEIGHTS = { warn: 1.5, alert: 3, page: 4.5 } as const;
@@ -57,7 +57,7 @@ export const StripDrawing = memo(function StripDrawing(props: {
         </g>
       ))}
       {ticks(scale.span, scale.width / LABEL_WIDTH)
-        .filter((at) => scale.x(at) < scale.width - LABEL_WIDTH / 2)
+        .filter((at) => scale.x(at) < scale.width - LABEL_WIDTH / 3)
         .map((at) => (
           <g key={at} transform={`translate(${scale.x(at)} 0)`}>
             <path className={styles.tick} d={`M.5 ${BARS_TOP + BARS_HEIGHT}V${STRIP_HEIGHT}`} />

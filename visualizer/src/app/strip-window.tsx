@@ -52,7 +52,7 @@ export function StripWindow(props: {
       >
         <title>{`Chart time range: ${duration(length)}. Drag to change it.`}</title>
         <rect x={-8} width={16} height={STRIP_HEIGHT} fill="transparent" />
-        <path d={`M0 0v${STRIP_HEIGHT}M-2 20h4v16h-4z`} />
+        <path d={`M0 0v${STRIP_HEIGHT}M-2 16h4v16h-4z`} />
       </g>
     </>
   );
