@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { areaPath, linePath, nearest, valueText, valueTicks } from "./chart-scale";
+import { areaPath, compactTicks, linePath, nearest, valueText, valueTicks } from "./chart-scale";
 
 const points = (...values: (number | null)[]) => values.map((value, i) => ({ at: 10 * i, value }));
 
@@ -12,6 +12,15 @@ it("covers zero and every value with round ticks", () => {
 it("uses whole minutes for long durations and integers for counts", () => {
   expect(valueTicks([230], "seconds")).toEqual([0, 120, 240]);
   expect(valueTicks([1], "count")).toEqual([0, 1]);
+});
+
+it("gives a small chart about three ticks, and none for noise", () => {
+  expect(compactTicks([3, 5], "count")).toEqual([0, 5]);
+  expect(compactTicks([0, 2.2], "per-second")).toEqual([0, 2, 4]);
+  expect(compactTicks([0, 0], "share")).toEqual([0, 0.005, 0.01]);
+  expect(compactTicks([-2e-5, 4e-5], "offset-seconds")).toEqual([0, 0.05, 0.1]);
+  expect(compactTicks([-2e-5, 300], "offset-seconds")).toEqual([0, 300]);
+  expect(compactTicks([-30, 2e-5], "offset-seconds")).toEqual([-30, -15, 0]);
 });
 
 it("has an axis for a flat or empty series", () => {

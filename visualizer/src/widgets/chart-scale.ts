@@ -26,6 +26,22 @@ export function valueTicks(values: readonly number[], unit: string): number[] {
   return Array.from({ length: last - first + 1 }, (_, i) => (first + i) * step);
 }
 
+/** The least that an axis spans, so that noise stays flat and no two labels round to the same text. */
+const LEAST_SPANS: Readonly<Record<string, number>> = {
+  share: 0.01,
+  "per-second": 1,
+  "offset-seconds": 0.1,
+};
+
+/** The two to four ticks of a small chart. Values just below zero get no tick of their own. */
+export function compactTicks([low, high]: Extent, unit: string): number[] {
+  const least = LEAST_SPANS[unit] ?? 0;
+  const top = Math.max(high, -low) < least ? least : high;
+  const span = top - Math.min(low, 0);
+  const isVisible = (value: number) => Math.abs(value) > span / 50;
+  return valueTicks([low, top].filter(isVisible), unit);
+}
+
 /** The smallest round step that is at least `least`. */
 export function roundStep(least: number, unit: string): number {
   const power = 10 ** Math.floor(Math.log10(least));

@@ -8,6 +8,7 @@ import { quantity } from "../base/quantity";
 import { type Seconds, stopwatch } from "../base/time";
 import { type Span, STEPS } from "../base/time-scale";
 import { ChartFlags, drawMarkers, type Flag, type Marker, StepMarkers } from "./chart-markers";
+import { compactTicks } from "./chart-scale";
 import styles from "./time-series.module.css";
 
 export interface Line {
@@ -19,6 +20,9 @@ export interface Line {
 }
 
 const LABEL_WIDTH = 64;
+const COMPACT_LABEL_WIDTH = 52;
+const CHARACTER_WIDTH = 6.5;
+const WHOLE_STEPS = Array.from({ length: 16 }, (_, i) => [1, 2, 5].map((n) => n * 10 ** i)).flat();
 
 /** A chart over virtual time that fills its container. All charts share one cursor. */
 export function TimeSeries(props: {
@@ -28,9 +32,11 @@ export function TimeSeries(props: {
   window: Span;
   unit: string;
   markers?: readonly Marker[];
-  /** For a single line in little room: the legend is its title. */
+  /** For little room: about three labels on each axis, and no legend. */
   isCompact?: boolean;
   onChoose?: (at: Seconds) => void;
+  /** Gets the index of the sample at the shared cursor, or undefined when the cursor leaves. */
+  onPoint?: (index: number | undefined) => void;
 }) {
   const { at, lines, unit, markers, isCompact = false } = props;
   const steps = use(StepMarkers);
@@ -44,6 +50,7 @@ export function TimeSeries(props: {
   const [flags, setFlags] = useState<readonly Flag[]>([]);
   const scheme = useComputedColorScheme();
   const names = JSON.stringify(lines.map((line) => line.name));
+  const hasSteps = steps.length > 0;
   const measuredCount = lines.filter((line) => !line.isThreshold).length;
 
   const choose = useEffectEvent((plot: uPlot) => {
@@ -51,6 +58,9 @@ export function TimeSeries(props: {
     if (left !== undefined && left >= 0) {
       props.onChoose?.(plot.posToVal(left, "x"));
     }
+  });
+  const point = useEffectEvent((plot: uPlot) => {
+    props.onPoint?.(plot.cursor.idx ?? undefined);
   });
   const mark = useEffectEvent((plot: uPlot) => {
     if (markers || steps.length > 0) {
@@ -71,13 +81,19 @@ export function TimeSeries(props: {
       return undefined;
     }
     const series = seriesOptions(target, JSON.parse(names) as string[], measuredCount, unit);
-    const settings = options(target, series, unit, legend.current, isCompact);
+    const settings = options(target, series, unit, legend.current);
+    if (isCompact) {
+      makeCompact(settings, unit, hasSteps);
+    }
     const plot = new uPlot(settings, [[]], target);
     plot.hooks.draw = [
       (drawn) => {
         mark(drawn);
       },
     ];
+    plot.hooks.setCursor?.push((moved) => {
+      point(moved);
+    });
     const onClick = () => {
       choose(plot);
     };
@@ -88,12 +104,12 @@ export function TimeSeries(props: {
       plot.destroy();
       chart.current = null;
     };
-  }, [names, measuredCount, unit, scheme, isCompact]);
+  }, [names, measuredCount, unit, scheme, isCompact, hasSteps]);
 
   // Also runs after the previous effect recreates the chart.
   useEffect(() => {
     chart.current?.setSize({ width, height });
-  }, [width, height, names, measuredCount, unit, scheme, isCompact]);
+  }, [width, height, names, measuredCount, unit, scheme, isCompact, hasSteps]);
 
   useEffect(() => {
     if (chart.current) {
@@ -107,7 +123,7 @@ export function TimeSeries(props: {
         <div ref={container} />
         <ChartFlags flags={flags} />
       </div>
-      <div ref={legend} className={styles.legend} tabIndex={isCompact ? undefined : 0} />
+      {!isCompact && <div ref={legend} className={styles.legend} tabIndex={0} />}
     </figure>
   );
 }
@@ -117,33 +133,32 @@ function options(
   series: readonly uPlot.Series[],
   unit: string,
   legend: HTMLElement | null,
-  isCompact: boolean,
 ): uPlot.Options {
-  const colors = readColors(element, ["dim", "line"]);
-  const font = `11px ${getComputedStyle(element).fontFamily}`;
+  const colors = readColors(element, ["dim", "grid", "text-caption", "sans"]);
+  const font = `${colors["text-caption"]} ${colors.sans}`;
   const axis = {
     stroke: colors.dim,
     font,
-    grid: { stroke: colors.line, width: 1 },
+    grid: { stroke: colors.grid, width: 1 },
     ticks: { show: false },
   };
   return {
     width: 1,
     height: 1,
-    ...(isCompact && { padding: [6, 16, 0, 0] }),
     scales: { x: { time: false }, y: { range: (_, min, max) => yRange(min, max) } },
     axes: [
       {
         ...axis,
-        size: isCompact ? 16 : 24,
-        gap: isCompact ? 2 : 5,
+        size: 24,
+        space: 80,
         incrs: [...STEPS],
         values: (_, all) => all.map((x) => stopwatch(x, 0)),
       },
       {
         ...axis,
         size: LABEL_WIDTH,
-        space: isCompact ? 18 : 30,
+        space: 36,
+        ...(unit === "count" && { incrs: WHOLE_STEPS }),
         values: (_, all) => all.map((y) => quantity(y, unit)),
       },
     ],
@@ -165,6 +180,42 @@ function options(
   };
 }
 
+/** @param hasFlags leaves room above the plot for the flags of steps */
+function makeCompact(settings: uPlot.Options, unit: string, hasFlags: boolean): void {
+  const [x, y] = settings.axes ?? [];
+  let ticks: number[] = [];
+  const range: uPlot.Range.Function = (_, min: number | null, max: number | null) => {
+    ticks = compactTicks([min ?? 0, max ?? 0], unit);
+    return [ticks[0] ?? 0, ticks.at(-1) ?? 1];
+  };
+  settings.padding = [hasFlags ? 20 : 8, 20, 0, 0];
+  settings.legend = { show: false };
+  settings.scales = { ...settings.scales, y: { range } };
+  settings.axes = [
+    {
+      ...x,
+      size: 18,
+      gap: 5,
+      grid: { show: false },
+      space: (_plot, _axis, _min, _max, width) => Math.max(width / 4, 44),
+    },
+    {
+      ...y,
+      space: 1,
+      // A very low plot has room only for the labels at its ends.
+      splits: ({ bbox }) =>
+        bbox.height / uPlot.pxRatio >= 14 * (ticks.length - 1)
+          ? ticks
+          : ticks.filter((_, i) => i === 0 || i === ticks.length - 1),
+      size: (_, labels: string[] | null) =>
+        Math.max(
+          COMPACT_LABEL_WIDTH,
+          ...(labels ?? []).map((label) => Math.ceil(CHARACTER_WIDTH * label.length) + 12),
+        ),
+    },
+  ];
+}
+
 /** @param measuredCount the number of lines before the thresholds */
 function seriesOptions(
   element: Element,
@@ -181,9 +232,10 @@ function seriesOptions(
     label,
     stroke: seriesColor(i),
     width: 1.5,
+    ...(i === 0 && measuredCount === 1 && { fill: `${seriesColor(i)}1f` }),
     // Dashes distinguish series once colors repeat.
     ...(i >= SERIES.length ? { dash: [6, 3] } : {}),
-    points: { size: 4 },
+    points: { size: 3, fill: seriesColor(i) },
     value: (_: uPlot, y: number | null) => quantity(y, unit),
     ...(i >= measuredCount ? threshold : {}),
   }));

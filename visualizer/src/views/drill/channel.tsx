@@ -6,7 +6,7 @@ import { type Channel, useChannel } from "../../state/channel";
 import { useSandbox } from "../../state/sandbox";
 import { Panel } from "../../widgets/panel";
 import styles from "./channel.module.css";
-import { Composer } from "./composer";
+import { Composer, useOutbox } from "./composer";
 import { Person } from "./person";
 
 type Message = Channel["messages"][number];
@@ -76,6 +76,8 @@ export function ChannelToggle(props: { isOpen: boolean; setOpen: (isOpen: boolea
   const { isOpen } = props;
   const { id, isHosted } = useSandbox();
   const { data: channel } = useChannel();
+  // After a reload, unsent messages go out even if the channel stays hidden.
+  useOutbox();
   const [read, setRead] = useSessionStorage({
     key: `skew messages read ${id}`,
     defaultValue: 0,

@@ -1,33 +1,35 @@
 import { useState } from "react";
 import { type ActivePage, usePager } from "../../state/pager";
 
-/** What the workspace charts: an alert that has paged, or else a system or the services. */
-export type ChartSubject = { readonly alert: string } | { readonly system: string | undefined };
-
-/** A choice holds until the next page. */
-export interface Choice {
-  readonly subject: ChartSubject;
+/** The user's choice among the active pages. It holds until the next page. */
+export interface PageChoice {
+  readonly alert: string;
   /** The time of the newest page when the user chose. */
   readonly pagedAt: number;
 }
 
-export function subjectOf(choice: Choice | undefined, pages: readonly ActivePage[]): ChartSubject {
+/** The alert whose chart is added to the others, if a page is active. */
+export function chartedAlert(choice: PageChoice | undefined, pages: readonly ActivePage[]) {
   const newest = pages.at(-1);
-  if (newest && newest.at > (choice?.pagedAt ?? -Infinity)) {
-    return { alert: newest.name };
-  }
-  return choice?.subject ?? { system: undefined };
+  const holds =
+    choice &&
+    pages.some(({ name }) => name === choice.alert) &&
+    choice.pagedAt >= (newest?.at ?? 0);
+  return holds ? choice.alert : newest?.name;
 }
 
 export function useChartChoice() {
   const pages = usePager()?.active ?? [];
-  const [choice, setChoice] = useState<Choice>();
+  const [choice, setChoice] = useState<PageChoice>();
+  const [system, chooseSystem] = useState<string>();
   return {
     pages,
-    subject: subjectOf(choice, pages),
-    choose: (subject: ChartSubject) => {
-      setChoice({ subject, pagedAt: pages.at(-1)?.at ?? -Infinity });
+    alert: chartedAlert(choice, pages),
+    chooseAlert: (alert: string) => {
+      setChoice({ alert, pagedAt: pages.at(-1)?.at ?? 0 });
     },
+    system,
+    chooseSystem,
   };
 }
 

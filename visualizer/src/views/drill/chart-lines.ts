@@ -1,6 +1,7 @@
 import type { SeriesTable } from "../../api/range-query";
 import { seriesNames } from "../../base/series-names";
 import type { Line } from "../../widgets/time-series";
+import type { Limit } from "./alert-wording";
 
 type Series = SeriesTable["series"][number];
 
@@ -40,9 +41,10 @@ const COMPARISONS: Readonly<Record<string, (value: number, limit: number) => boo
   "!=": (value, limit) => value !== limit,
 };
 
-/** Whether the last value of any series passes a PromQL comparison. */
-export function meets(series: readonly Series[], comparison: string, limit: number): boolean {
-  return series
-    .flatMap(({ values }) => values.at(-1) ?? [])
-    .some((value) => COMPARISONS[comparison]?.(value, limit));
+/** Whether the last value of any series passes a limit. Without limits, any value is enough. */
+export function holds(series: readonly Series[], limits: readonly Limit[]): boolean {
+  const passes = (last: number) =>
+    limits.length === 0 ||
+    limits.some(({ comparison, value }) => COMPARISONS[comparison]?.(last, value));
+  return series.flatMap(({ values }) => values.at(-1) ?? []).some(passes);
 }

@@ -1,7 +1,8 @@
 import { describe, expect, it } from "vitest";
 import type { ActivePage } from "../../state/pager";
-import { subjectOf } from "./chart-choice";
-import { firingLines, largestLines, meets } from "./chart-lines";
+import { alertTitle, limitText } from "./alert-wording";
+import { chartedAlert } from "./chart-choice";
+import { firingLines, holds, largestLines } from "./chart-lines";
 
 const page = (name: string, at: number): ActivePage => ({
   name,
@@ -14,18 +15,40 @@ const page = (name: string, at: number): ActivePage => ({
 const series = (instance: string, last: number) => ({ labels: { instance }, values: [0, last] });
 
 describe("the workspace's charts", () => {
-  it("open the alert of a page, and keep the user's choice until the next one", () => {
-    const choice = { subject: { system: "etcd" }, pagedAt: 60 };
-    expect(subjectOf(undefined, [])).toEqual({ system: undefined });
-    expect(subjectOf(undefined, [page("Slow", 60)])).toEqual({ alert: "Slow" });
-    expect(subjectOf(choice, [page("Slow", 60)])).toEqual({ system: "etcd" });
-    expect(subjectOf(choice, [page("Slow", 60), page("Down", 90)])).toEqual({ alert: "Down" });
+  it("add the alert of a page, and keep the user's choice until the next page or its end", () => {
+    const pages = [page("Slow", 60), page("Down", 90)];
+    const choice = { alert: "Slow", pagedAt: 90 };
+    expect(chartedAlert(undefined, [])).toBeUndefined();
+    expect(chartedAlert(undefined, pages)).toBe("Down");
+    expect(chartedAlert(choice, pages)).toBe("Slow");
+    expect(chartedAlert(choice, [...pages, page("Full", 120)])).toBe("Full");
+    expect(chartedAlert(choice, pages.slice(1))).toBe("Down");
   });
 
   it("know which of an alert's conditions holds now", () => {
-    expect(meets([series("a", 1), series("b", 1)], "==", 0)).toBe(false);
-    expect(meets([series("a", 1), series("b", 0)], "==", 0)).toBe(true);
-    expect(meets([{ labels: {}, values: [5, null] }], "<", 9)).toBe(false);
+    const isZero = [{ comparison: "==", value: 0 }];
+    const ended = [{ labels: {}, values: [0, null] }];
+    expect(holds([series("a", 1), series("b", 1)], isZero)).toBe(false);
+    expect(holds([series("a", 1), series("b", 0)], isZero)).toBe(true);
+    expect(holds(ended, isZero)).toBe(false);
+    expect(holds(ended, [])).toBe(false);
+    expect(holds([series("a", 1)], [])).toBe(true);
+  });
+
+  it.each([
+    ["ErrorBudgetBurn", "Error budget burn"],
+    ["Clock_Skew_Critical", "Clock skew critical"],
+    ["etcdNoLeader", "Etcd no leader"],
+    ["KubeCPUOvercommit", "Kube CPU overcommit"],
+    ["MySQLReplicaStopped", "MySQL replica stopped"],
+    ["HighP99Latency", "High P99 latency"],
+    ["Too many 5xx", "Too many 5xx"],
+  ])("title the alert %s in words", (name, title) => {
+    expect(alertTitle(name)).toBe(title);
+  });
+
+  it("say in words when an alert fires", () => {
+    expect(limitText({ comparison: ">=", value: 14.4 })).toBe("fires if at least 14.4");
   });
 
   it("keep the series that fires, and the one furthest from zero, among many", () => {

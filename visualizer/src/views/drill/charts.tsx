@@ -5,17 +5,17 @@ import { useOnce } from "../../state/queries";
 import { useSandbox } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
-import { AlertCharts } from "./alert-charts";
-import type { ChartChoice, ChartSubject } from "./chart-choice";
+import { AlertChart } from "./alert-chart";
+import type { ChartChoice } from "./chart-choice";
 import styles from "./charts.module.css";
 import { KeyCharts } from "./key-charts";
 import { ServiceCharts } from "./service-charts";
 
 const SERVICES = "Services";
 
-/** The chart of the newest page, or those of the services or of one system. */
+/** The charts of the services or of one system, after the chart of the newest page. */
 export function Charts(props: { service: string | undefined; choice: ChartChoice }) {
-  const { subject, pages, choose } = props.choice;
+  const { alert, system, chooseSystem } = props.choice;
   const { isRestricted } = useSandbox();
   const map = useClusterMap().data;
   const { data, error, refetch } = useOnce(
@@ -29,38 +29,32 @@ export function Charts(props: { service: string | undefined; choice: ChartChoice
     );
   }
   const systems = [...(map.traffic ? [SERVICES] : []), ...data.systems.map(({ name }) => name)];
-  const alerts = [...pages.map(({ name }) => name), ...("alert" in subject ? [subject.alert] : [])];
-  const options = new Map<string, ChartSubject>([
-    ...alerts.map((alert) => [`Page: ${alert}`, { alert }] as const),
-    ...systems.map((system) => [system, { system }] as const),
-  ]);
-  const shown = "alert" in subject ? `Page: ${subject.alert}` : (subject.system ?? systems[0]);
-  const side = options.size > 1 && (
+  const shown = system ?? systems[0];
+  const side = systems.length > 1 && (
     <NativeSelect
       size="xs"
       className={styles.subject}
       aria-label="Charts of"
-      data={[...options.keys()]}
+      data={systems}
       value={shown}
       onChange={(event) => {
-        choose(options.get(event.currentTarget.value) ?? subject);
+        chooseSystem(event.currentTarget.value);
       }}
     />
   );
-  if ("alert" in subject) {
-    return (
-      <Panel title="Chart" side={side} flush>
-        <AlertCharts name={subject.alert} rules={data.alerts} />
-      </Panel>
-    );
-  }
-  if (shown === SERVICES) {
-    return <ServiceCharts service={props.service} side={side} />;
-  }
   const charts = data.systems.find(({ name }) => name === shown)?.charts ?? [];
   return (
     <Panel title="Charts" side={side} flush>
-      <KeyCharts charts={isRestricted ? charts : [...charts, data.clocks]} />
+      <div className={styles.room} role="group" aria-label="Charts" tabIndex={0}>
+        <div className={styles.charts}>
+          {alert !== undefined && <AlertChart name={alert} rules={data.alerts} />}
+          {shown === SERVICES ? (
+            <ServiceCharts service={props.service} />
+          ) : (
+            <KeyCharts charts={isRestricted ? charts : [...charts, data.clocks]} />
+          )}
+        </div>
+      </div>
     </Panel>
   );
 }

@@ -34,9 +34,13 @@ function outboxOf(sandbox: OpenSandbox, queries: QueryClient): Outbox {
   return outbox;
 }
 
+export function useOutbox(): Outbox {
+  return outboxOf(useSandbox(), useQueryClient());
+}
+
 /** The field for a new message, below those that the server has not accepted yet. */
 export function Composer() {
-  const outbox = outboxOf(useSandbox(), useQueryClient());
+  const outbox = useOutbox();
   const isOver = useClock().state === "over";
   return (
     <>

@@ -2,7 +2,6 @@ import { Tabs } from "@mantine/core";
 import { useMediaQuery } from "@mantine/hooks";
 import { type ReactNode, useState } from "react";
 import { useLocation } from "wouter";
-import { useChannel } from "../../state/channel";
 import { useClock, useSandbox } from "../../state/sandbox";
 import { useUrlParameter } from "../../state/url-parameter";
 import { LogLines } from "../../widgets/log-lines";
@@ -14,9 +13,10 @@ import { Briefing } from "./course";
 import { Desk } from "./desk";
 import { Diagnosis } from "./diagnosis";
 import { useDrillState } from "./drill-state";
-import { Enlarge } from "./enlarge";
+import { type Demand, useChannelPane, useTerminalPane } from "./folding";
 import { Handbook } from "./handbook";
 import { AfterJoining } from "./join";
+import { Layout, type Purpose } from "./layout";
 import styles from "./layout.module.css";
 import { Medals } from "./medals";
 import { Pager } from "./pager";
@@ -28,8 +28,6 @@ import { Terminal } from "./terminal";
 import { Trainer } from "./trainer";
 import { Changes, Pods } from "./workloads";
 
-type Pane = "map" | "terminal" | "tabs";
-
 /** What a lesson or a replay adds to the workspace. */
 export interface Guide {
   /** The title and content of the first tab, which stays beside every view. */
@@ -37,9 +35,9 @@ export interface Guide {
   readonly content: ReactNode;
   /** Another view, in place of the picture and the charts. */
   readonly view: ReactNode;
-  /** Whether the terminal starts large. */
+  /** Whether the step takes place in the terminal, which is then open and large. */
   readonly isInTerminal?: boolean;
-  /** A change restores the size of the panes, and returns to the first tab. */
+  /** A change returns to the first tab. */
   readonly step?: number;
 }
 
@@ -77,20 +75,24 @@ function Score({ isOver }: { isOver: boolean }) {
   );
 }
 
-/** The channel opens by itself where it fits beside the tabs, once there is someone to talk to. */
-function useChannelPane(fits: boolean) {
-  const { isHosted } = useSandbox();
-  const [choice, setOpen] = useState<boolean>();
-  const hasStakeholder = useChannel().data?.messages.some(({ kind }) => kind === "stakeholder");
-  return { isOpen: choice ?? (fits && (isHosted || hasStakeholder === true)), setOpen };
+/** @param hasReport whether the tabs hold a desk or a debrief, which need width */
+function purposeOf(guide: Guide | undefined, isDrill: boolean, hasReport: boolean): Purpose {
+  if (guide) {
+    return guide.isInTerminal ? "typing" : "watching";
+  }
+  if (hasReport) {
+    return "reading";
+  }
+  return isDrill ? "responding" : "watching";
 }
 
-/** @param hasDesk whether the user leads a drill */
-function firstLarge(guide: Guide | undefined, hasDesk: boolean): Pane | undefined {
-  if (hasDesk) {
-    return "tabs";
+/** A step in the terminal opens it, and the diagram of a write needs its room. */
+function useTerminalDemand(guide: Guide | undefined): Demand | undefined {
+  const [shown] = useUrlParameter("show");
+  if (guide?.view && shown === "writes") {
+    return { name: `diagram ${guide.step}`, isOpen: false };
   }
-  return guide?.isInTerminal ? "terminal" : undefined;
+  return guide?.isInTerminal ? { name: `step ${guide.step}`, isOpen: true } : undefined;
 }
 
 function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEnded: boolean }) {
@@ -101,21 +103,20 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
   const [trace, setTrace] = useUrlParameter("trace");
   const startsOnTrace = trace !== undefined && !props.hasJustEnded && !guide;
   const [chosenTab, setTab] = useStepState(guide?.step, startsOnTrace ? "Traces" : null);
-  const [large, setLarge] = useStepState(guide?.step, firstLarge(guide, isTrainer && isDrill));
   const charts = useChartChoice();
   const [, navigate] = useLocation();
   const [page, setPage] = useState("");
   const { data } = useRunbooks();
   const [, chooseRunbook] = useChosenRunbook();
   const isWide = useMediaQuery("(min-width: 1280px)", true, { getInitialValueInEffect: false });
-  const channel = useChannelPane(isWide && !isOver);
+  const channel = useChannelPane(isDrill && isWide && !isOver);
+  const terminal = useTerminalPane(useTerminalDemand(guide));
 
   const show = (tab: string) => {
     setTab(tab);
     if (!isWide) {
       channel.setOpen(false);
     }
-    setLarge(large === "tabs" ? large : undefined);
   };
   const read = (name: string) => {
     setPage(name);
@@ -136,15 +137,14 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
     show("Traces");
   };
   const openChart = (alert: string) => {
-    charts.choose({ alert });
-    setLarge(undefined);
+    charts.chooseAlert(alert);
     if (guide?.view) {
       navigate(`/sandboxes/${id}/drill${location.search}`);
     }
   };
   const selectService = (name?: string) => {
     setService(name);
-    charts.choose({ system: undefined });
+    charts.chooseSystem(undefined);
   };
   const type = (line: string) => {
     shellOf(id, details).write(line);
@@ -175,71 +175,100 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
   const tabs = Object.keys(all).filter((name) => Boolean(all[name]));
   const wanted = chosenTab ?? (isOver ? "Score" : null);
   const tab = tabs.find((name) => name === wanted) ?? tabs[0] ?? null;
-  const enlarge = (pane: Pane) => ({
-    isLarge: large === pane,
-    setLarge: (isLarge: boolean) => {
-      setLarge(isLarge ? pane : undefined);
-    },
-  });
+  // Without room beside the terminal, the channel takes the place of the tabs.
+  const isChannelBeside = channel.isOpen && isWide;
+  const isChannelInstead = channel.isOpen && !isWide;
+  const isTerminalOpen = terminal.isOpen || isChannelBeside;
+  const setTerminalOpen = (isOpen: boolean) => {
+    terminal.setOpen(isOpen);
+    if (!isOpen && isChannelBeside) {
+      channel.setOpen(false);
+    }
+  };
   return (
-    <div
-      className={styles.workspace}
-      data-guided={guide ? true : undefined}
-      data-services={hasApplication || undefined}
-      data-channel={channel.isOpen || undefined}
-      data-large={large ?? (isOver && isScored ? "tabs" : undefined)}
-    >
-      {(!guide || charts.pages.length > 0) && <Pager help={openHelp} chart={openChart} />}
-      <div className={styles.top}>
-        {guide?.view ? (
+    <Layout
+      purpose={purposeOf(
+        guide,
+        isDrill || hasApplication,
+        isOver ? isScored : isTrainer && isDrill,
+      )}
+      task={
+        <>
+          <TaskTabs
+            {...{ tabs, tab, setTab, all }}
+            kept={guide?.title}
+            isHidden={isChannelInstead}
+          />
+          {isChannelInstead && <IncidentChannel />}
+        </>
+      }
+      response={showsDiagnosis && <Diagnosis />}
+      pager={
+        (!guide || charts.pages.length > 0) && (
+          <Pager help={openHelp} chart={openChart} isBrief={guide !== undefined} />
+        )
+      }
+      picture={
+        guide?.view ? (
           <div className={styles.view} role="region" aria-label="View" tabIndex={0}>
             {guide.view}
           </div>
         ) : (
-          <>
-            <SystemMap service={service} select={selectService} {...enlarge("map")} />
-            <div className={styles.charts}>
-              <Charts service={service} choice={charts} />
-            </div>
-          </>
-        )}
-        {showsDiagnosis && (
-          <div className={styles.diagnosis}>
-            <Diagnosis />
-          </div>
-        )}
-      </div>
-      <Terminal {...enlarge("terminal")} tools={isDrill && <ChannelToggle {...channel} />} />
-      {isDrill && (
-        <div className={styles.channel}>
-          <IncidentChannel />
-        </div>
-      )}
-      <Tabs value={tab} onChange={setTab} keepMounted={false} className={styles.side ?? ""}>
-        <div className={styles.tabs}>
-          <Tabs.List>
-            {tabs.map((name) => (
-              <Tabs.Tab key={name} value={name}>
-                {name}
-              </Tabs.Tab>
-            ))}
-          </Tabs.List>
-          {!(isOver && isScored) && <Enlarge what="the tabs" {...enlarge("tabs")} />}
-        </div>
+          <SystemMap service={service} select={selectService} />
+        )
+      }
+      charts={!guide?.view && <Charts service={service} choice={charts} />}
+      terminal={
+        <Terminal
+          isOpen={isTerminalOpen}
+          setOpen={setTerminalOpen}
+          tools={isDrill && <ChannelToggle {...channel} />}
+        />
+      }
+      isTerminalOpen={isTerminalOpen}
+      channel={isChannelBeside && <IncidentChannel />}
+    />
+  );
+}
+
+function TaskTabs(props: {
+  tabs: readonly string[];
+  tab: string | null;
+  setTab: (tab: string | null) => void;
+  all: Readonly<Record<string, ReactNode>>;
+  /** The tab of a guide. */
+  kept: string | undefined;
+  isHidden: boolean;
+}) {
+  const { tabs } = props;
+  return (
+    <Tabs
+      value={props.tab}
+      onChange={props.setTab}
+      keepMounted={false}
+      hidden={props.isHidden}
+      className={styles.side ?? ""}
+    >
+      <Tabs.List className={styles.tabs ?? ""}>
         {tabs.map((name) => (
-          <Tabs.Panel
-            key={name}
-            value={name}
-            tabIndex={0}
-            // A diagnosis or an answer that is half entered survives a look at the logs.
-            keepMounted={name === "Diagnosis" || name === guide?.title}
-            className={styles.tab ?? ""}
-            data-tab={name}
-          >
-            {all[name]}
-          </Tabs.Panel>
+          <Tabs.Tab key={name} value={name}>
+            {name}
+          </Tabs.Tab>
         ))}
-      </Tabs>
-    </div>
+      </Tabs.List>
+      {tabs.map((name) => (
+        <Tabs.Panel
+          key={name}
+          value={name}
+          tabIndex={0}
+          // A diagnosis or an answer that is half entered survives a look at the logs.
+          keepMounted={name === "Diagnosis" || name === props.kept}
+          className={styles.tab ?? ""}
+          data-tab={name}
+        >
+          {props.all[name]}
+        </Tabs.Panel>
+      ))}
+    </Tabs>
   );
 }

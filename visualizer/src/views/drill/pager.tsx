@@ -1,5 +1,6 @@
-import { Button } from "@mantine/core";
+import { ActionIcon, Button, Tooltip } from "@mantine/core";
 import { useMutation, useQueryClient } from "@tanstack/react-query";
+import { useState } from "react";
 import { callApi } from "../../api/client";
 import type { Problem } from "../../api/problem";
 import { duration, stopwatch } from "../../base/time";
@@ -14,99 +15,128 @@ import styles from "./drill.module.css";
 /**
  * The active pages, with their age and acknowledgment.
  *
- * @param props.help opens the runbook or handbook page of an alert
- * @param props.chart opens the chart of an alert
+ * @param props.isBrief shows only the newest page until the user asks for the others
  */
-export function Pager(props: { help: (alert: string) => void; chart: (alert: string) => void }) {
+export function Pager(props: PageActions & { isBrief: boolean }) {
   const pager = usePager();
   const clock = useClock();
   const { isLesson } = useSandbox();
-  const [sound, setSound] = useSound();
-  const isOver = clock.state === "over";
-  const active = isOver ? [] : pager?.active;
-  const since = (at: number) => duration(Math.max(Math.round(clock.virtualSeconds - at), 0));
+  const [isExpanded, setExpanded] = useState(false);
+  if (clock.state === "over") {
+    return null;
+  }
+  const active = pager?.active ?? [];
+  const shown = props.isBrief && !isExpanded ? active.slice(-1) : active;
   return (
     <section className={styles.pager} aria-label="Pager">
       <ul aria-live="assertive">
-        {active?.map((each) => (
-          <li
-            key={each.name}
-            className={
-              each.by === undefined && each.silence === undefined ? styles.open : undefined
-            }
-          >
-            <Severity
-              level={each.silence ? "none" : "page"}
-              word={each.silence ? "silenced" : "page"}
-              iconOnly
-            />
-            <b>{each.name}</b>
-            <Summary of={each} />
-            <span className="dim" title={`Paged at ${stopwatch(each.at, 0)}`}>
-              {since(each.at)} ago
-            </span>
-            <button
-              type="button"
-              className={styles.link}
-              aria-label={`Chart of ${each.name}`}
-              onClick={() => {
-                props.chart(each.name);
-              }}
-            >
-              Chart
-            </button>
-            <button
-              type="button"
-              className={styles.link}
-              onClick={() => {
-                props.help(each.name);
-              }}
-            >
-              Open runbook
-            </button>
-            {each.by === undefined ? (
-              <Acknowledge page={each} />
-            ) : (
-              <span>acknowledged by {each.by}</span>
-            )}
-            {each.silence ? (
-              <span className="dim" title={each.silence.comment}>
-                silenced by {each.silence.createdBy},{" "}
-                {duration(Math.max(Math.ceil(each.silence.until - clock.virtualSeconds), 0))} left
-              </span>
-            ) : (
-              <SilenceButton
-                about={`Silence ${each.name}`}
-                matchers={[{ name: "alertname", value: each.name }]}
-              >
-                Silence
-              </SilenceButton>
-            )}
-          </li>
+        {shown.map((page) => (
+          <PageRow key={page.name} page={page} help={props.help} chart={props.chart} />
         ))}
       </ul>
-      {pager && active?.length === 0 && (
+      {pager && active.length === 0 && (
         <span className="dim">
-          {isOver
-            ? "The run has ended."
-            : pager.last === undefined
-              ? "No pages yet."
-              : `No active pages. The last page was ${since(pager.last)} ago.`}
+          {pager.last === undefined
+            ? "No pages yet."
+            : `No active pages. The last page was ${since(pager.last, clock.virtualSeconds)} ago.`}
         </span>
       )}
-      {clock.state === "paused" && !isLesson && <Paused />}
-      <button
-        type="button"
-        className={styles.link}
+      {props.isBrief && active.length > 1 && (
+        <button
+          type="button"
+          className={styles.link}
+          aria-expanded={isExpanded}
+          onClick={() => {
+            setExpanded(!isExpanded);
+          }}
+        >
+          {isExpanded ? "Show fewer" : `${active.length - 1} more`}
+        </button>
+      )}
+      {clock.state === "paused" && !isLesson && !props.isBrief && <Paused />}
+      {!props.isBrief && <SoundButton />}
+    </section>
+  );
+}
+
+interface PageActions {
+  /** Opens the runbook or handbook page of an alert. */
+  readonly help: (alert: string) => void;
+  /** Opens the chart of an alert. */
+  readonly chart: (alert: string) => void;
+}
+
+const since = (at: number, now: number) => duration(Math.max(Math.round(now - at), 0));
+
+function PageRow({ page, help, chart }: PageActions & { page: ActivePage }) {
+  const now = useClock().virtualSeconds;
+  const { name, at, by, silence } = page;
+  return (
+    <li className={by === undefined && silence === undefined ? styles.open : undefined}>
+      <span className={styles.summary}>
+        <Severity level={silence ? "none" : "page"} word={silence ? "silenced" : "page"} iconOnly />{" "}
+        <button
+          type="button"
+          className={`${styles.link ?? ""} ${styles.alertName ?? ""}`}
+          aria-label={`Chart of ${name}`}
+          title="Show its chart"
+          onClick={() => {
+            chart(name);
+          }}
+        >
+          {name}
+        </button>{" "}
+        <Summary of={page} />{" "}
+        <span className="dim unbroken" title={`Paged at ${stopwatch(at, 0)}`}>
+          {since(at, now)} ago
+        </span>
+      </span>
+      <span className={styles.actions}>
+        {by === undefined ? <Acknowledge page={page} /> : <span>acknowledged by {by}</span>}
+        <Button
+          size="compact-xs"
+          variant="default"
+          onClick={() => {
+            help(name);
+          }}
+        >
+          Open runbook
+        </Button>
+        {silence ? (
+          <span className="dim" title={silence.comment}>
+            silenced by {silence.createdBy}, {duration(Math.max(Math.ceil(silence.until - now), 0))}{" "}
+            left
+          </span>
+        ) : (
+          <SilenceButton about={`Silence ${name}`} matchers={[{ name: "alertname", value: name }]}>
+            Silence
+          </SilenceButton>
+        )}
+      </span>
+    </li>
+  );
+}
+
+function SoundButton() {
+  const [sound, setSound] = useSound();
+  return (
+    <Tooltip label={`Turn the sound ${sound ? "off" : "on"} (s)`}>
+      <ActionIcon
+        size="sm"
+        variant="subtle"
+        color="gray"
+        aria-label="Sound"
         aria-pressed={sound}
-        title="Shortcut: s"
         onClick={() => {
           setSound(!sound);
         }}
       >
-        {sound ? "Sound: on" : "Sound: off"}
-      </button>
-    </section>
+        <svg aria-hidden width={16} height={16} fill="none" stroke="var(--dim)" strokeWidth={1.3}>
+          <path d="M1.5 6v4h2.5l3.5 3V3L4 6z" />
+          <path d={sound ? "M10 5.5q2 2.5 0 5M12 3.5q4 4.5 0 9" : "m10.5 6 4 4m0-4-4 4"} />
+        </svg>
+      </ActionIcon>
+    </Tooltip>
   );
 }
 
@@ -131,7 +161,7 @@ function Paused() {
 function Summary(props: { of: ActivePage }) {
   const [first = "", ...others] = props.of.alerts.map((alert) => alert.summary);
   return (
-    <span className={styles.summary} title={[first, ...others].join("\n")}>
+    <span title={[first, ...others].join("\n")}>
       {first}
       {others.length > 0 && `, and ${others.length} more`}
     </span>

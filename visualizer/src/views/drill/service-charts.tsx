@@ -1,20 +1,18 @@
-import { type ReactNode, useMemo } from "react";
+import { useMemo } from "react";
 import { useClusterMap } from "../../state/cluster-map";
-import { useDashboard, useSeries, useWindow } from "../../state/queries";
-import { useSelectedTime } from "../../state/selected-time";
+import { useDashboard, useSeries } from "../../state/queries";
 import { findPanel, type Reading } from "../../widgets/dashboard";
 import { ErrorMessage } from "../../widgets/error-message";
-import { Panel } from "../../widgets/panel";
-import { TimeSeries } from "../../widgets/time-series";
 import { CHART_STEPS } from "./chart-lines";
-import styles from "./drill.module.css";
+import styles from "./charts.module.css";
 import { lineOf, SIGNALS } from "./signals";
+import { SmallChart } from "./small-chart";
 
 /**
  * The rate, errors and latency of a service, by default of those that users call. A component that
  * exports none, such as a provider, is shown as its callers count it.
  */
-export function ServiceCharts({ service, side }: { service: string | undefined; side: ReactNode }) {
+export function ServiceCharts({ service }: { service: string | undefined }) {
   const { data: dashboard, error, refetch } = useDashboard("services");
   const traffic = useClusterMap().data?.traffic;
   const users = traffic?.components.filter(({ kind }) => kind === "users").map(({ name }) => name);
@@ -25,59 +23,40 @@ export function ServiceCharts({ service, side }: { service: string | undefined; 
     service !== undefined &&
     !own?.rows.some(({ label, figures }) => label === service && figures[0]?.value !== null);
   const panel = isCallee ? dashboard && findPanel(dashboard, "dependencies") : own;
-  return (
-    <Panel
-      title={
-        <>
-          {names || "Requests"} {isCallee && <span className="dim">as its callers count it</span>}
-        </>
-      }
-      side={side}
-      flush
-    >
-      {error && !dashboard && <ErrorMessage problem={error} retry={refetch} />}
-      {dashboard && !panel?.rows.length && <p className={styles.none}>No metrics yet.</p>}
-      <div className={styles.signals}>
-        {SIGNALS.map((signal) => {
-          const index = panel?.columns.indexOf(signal.column) ?? -1;
-          const reading = panel?.rows.map((row) => row.figures[index]).find((each) => each?.query);
-          const label = isCallee ? "server_address" : "app";
-          return reading && <Chart key={signal.column} {...{ signal, reading, label, names }} />;
-        })}
-      </div>
-    </Panel>
-  );
+  if (!dashboard) {
+    return error && <ErrorMessage problem={error} retry={refetch} />;
+  }
+  if (!panel?.rows.length) {
+    return <p className={styles.none}>No metrics yet.</p>;
+  }
+  return SIGNALS.map((signal) => {
+    const index = panel.columns.indexOf(signal.column);
+    const reading = panel.rows.map((row) => row.figures[index]).find((each) => each?.query);
+    return reading && <Chart key={signal.column} {...{ signal, reading, isCallee, names }} />;
+  });
 }
 
 function Chart(props: {
   signal: (typeof SIGNALS)[number];
   reading: Reading;
-  label: string;
+  isCallee: boolean;
   names: string;
 }) {
-  const { signal, label, names } = props;
-  const { data } = useSeries(props.reading.query, CHART_STEPS);
-  const span = useWindow();
-  const [, choose] = useSelectedTime();
-  const lines = useMemo(
-    () =>
-      data && [
-        { name: signal.title, values: lineOf(data, label, names.split(", "), signal.combine) },
-      ],
-    [data, signal, label, names],
-  );
+  const { signal, reading, isCallee, names } = props;
+  const { data } = useSeries(reading.query, CHART_STEPS);
+  const lines = useMemo(() => {
+    const label = isCallee ? "server_address" : "app";
+    const values = data ? lineOf(data, label, names.split(", "), signal.combine) : [];
+    return [{ name: signal.title, values }];
+  }, [data, signal, isCallee, names]);
   return (
-    data &&
-    lines && (
-      <TimeSeries
-        isCompact
-        label={`${signal.title} of ${names}`}
-        at={data.at}
-        lines={lines}
-        window={span}
-        unit={props.reading.unit}
-        onChoose={choose}
-      />
-    )
+    <SmallChart
+      title={names ? `${signal.title} of ${names}` : signal.title}
+      query={reading.query}
+      unit={reading.unit}
+      at={data?.at}
+      lines={lines}
+      note={isCallee ? "As its callers count it." : undefined}
+    />
   );
 }

@@ -2,7 +2,7 @@ import type { SeriesTable } from "../../api/range-query";
 
 /** The charts of the workspace: a column of the Services dashboard, and how series combine. */
 export const SIGNALS = [
-  { column: "rate", title: "Rate", combine: (a: number, b: number) => a + b },
+  { column: "rate", title: "Request rate", combine: (a: number, b: number) => a + b },
   { column: "errors", title: "Errors", combine: Math.max },
   { column: "p99", title: "p99 latency", combine: Math.max },
 ] as const;

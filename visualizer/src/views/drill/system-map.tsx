@@ -9,31 +9,23 @@ import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
 import { ServiceGraph } from "../../widgets/service-graph";
 import styles from "./drill.module.css";
-import { Enlarge } from "./enlarge";
 
 /** The picture of the machines or, if there are services, their graph, which filters the workspace. */
 export function SystemMap(props: {
   service: string | undefined;
   select: (service?: string) => void;
-  isLarge: boolean;
-  setLarge: (isLarge: boolean) => void;
 }) {
   const { service, select } = props;
   const { data: map, error, refetch } = useClusterMap();
   const [shown, show] = useState("Map");
-  const tools = (
-    <>
-      {map?.traffic && (
-        <SegmentedControl
-          size="xs"
-          aria-label="Show"
-          data={["Map", "Calls", "Machines"]}
-          value={shown}
-          onChange={show}
-        />
-      )}
-      <Enlarge what="the map" {...props} />
-    </>
+  const tools = map?.traffic && (
+    <SegmentedControl
+      size="xs"
+      aria-label="Show"
+      data={["Map", "Calls", "Machines"]}
+      value={shown}
+      onChange={show}
+    />
   );
   if (!map) {
     return (
@@ -73,7 +65,7 @@ export function SystemMap(props: {
 
 function Filter(props: { service: string | undefined; select: () => void }) {
   return props.service === undefined ? (
-    <span className="dim">Click a service to filter.</span>
+    <span className={styles.advice}>Click one to filter.</span>
   ) : (
     <Button
       size="compact-xs"

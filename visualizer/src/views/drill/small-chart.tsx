@@ -1,0 +1,54 @@
+import { useState } from "react";
+import { quantity } from "../../base/quantity";
+import type { Seconds } from "../../base/time";
+import { useWindow } from "../../state/queries";
+import { useSelectedTime } from "../../state/selected-time";
+import { QueryLink } from "../../widgets/query-link";
+import { type Line, TimeSeries } from "../../widgets/time-series";
+import styles from "./charts.module.css";
+
+/**
+ * A chart of the workspace. In place of a legend, its heading has the value of the first line, at
+ * the pointer or else at the end, and the name of that line if there are several.
+ */
+export function SmallChart(props: {
+  title: string;
+  /** Opens in the Explore view from the title. */
+  query: string;
+  unit: string;
+  /** Undefined while they load. */
+  at: readonly Seconds[] | undefined;
+  lines: readonly Line[];
+  note?: string | undefined;
+}) {
+  const { title, unit, at, lines } = props;
+  const span = useWindow();
+  const [, choose] = useSelectedTime();
+  const [pointed, point] = useState<number>();
+  const [first, second] = lines.filter(({ isThreshold }) => !isThreshold);
+  const value = first?.values.at(pointed ?? -1) ?? null;
+  return (
+    <div className={styles.chart}>
+      <p className={styles.heading}>
+        <QueryLink query={props.query}>{title}</QueryLink>
+        <span className={styles.reading}>
+          {second && value !== 0 && value !== null && <span className="dim">{first?.name} </span>}
+          <b>{quantity(value, unit)}</b>
+        </span>
+        {props.note && <span className={styles.note}>{props.note}</span>}
+      </p>
+      {at && (
+        <TimeSeries
+          isCompact
+          label={title}
+          at={at}
+          lines={lines}
+          window={span}
+          unit={unit}
+          onChoose={choose}
+          onPoint={point}
+        />
+      )}
+    </div>
+  );
+}
