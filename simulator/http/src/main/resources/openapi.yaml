@@ -7751,6 +7751,7 @@ components:
         lead: { $ref: "#/components/schemas/DebriefLead" }
         medal: { $ref: "#/components/schemas/Medal" }
         assisted: { type: boolean, description: "Whether there was a hint, or another person acted in a solo attempt. Scores stored by version 1.1.0 or earlier lack it." }
+        updateVerdict: { $ref: "#/components/schemas/UpdateVerdict" }
         falseAllClear: { type: boolean, description: Present if a status update denied an incident that was going on. }
         faults:
           type: array
@@ -8170,7 +8171,8 @@ components:
         trainee: { type: string }
         passed: { type: integer, description: "Number of drills with a medal, including team and assisted results." }
         gameDays: { type: integer, description: Number of hosted drills in which they took part. }
-        next: { type: string, description: The first drill without a medal or else the one with the weakest result. }
+        next: { type: string, description: "The first drill without a medal or else the one with the weakest result. The drills of the lessons come first, in the order of the lessons." }
+        dueLesson: { type: string, description: The lesson to take before that drill. Absent if the drill is the next step. }
         results:
           type: array
           description: One entry for each attempted drill, with the latest attempt last. As `best`, a solo pass ranks above an assisted one, and that above a team's.
@@ -8201,10 +8203,16 @@ components:
         assisted: { type: boolean, description: "Whether there was a hint, or another person acted in a solo attempt. Absent if it was abandoned, or recorded by 1.1.0 or earlier." }
         practice: { type: boolean, description: "Present if it only records that an incident was started with a chosen seed. Its medal means nothing. Only the export of a person has such entries." }
         toldUsers: { type: boolean, description: Whether users got a complete status update. Present with `assisted`. }
+        harm: { type: array, items: { type: string }, description: "What cost the gold medal for harm, such as `2 needless changes`; empty if nothing did. Absent if the attempt was recorded by 1.2.0 or earlier, or has no grade for harm." }
+        updateVerdict: { $ref: "#/components/schemas/UpdateVerdict" }
+    UpdateVerdict:
+      type: string
+      description: Whether the status updates of a drill count, or why they do not. It is the first of these values that any update has. Absent before model 7.
+      enum: [wrong-impact, wrong-status, counts, unmeasured, late, overdue, early, incomplete, missing]
     ReadinessStatus:
       type: string
       description: Only `shown` counts. The report's `statuses` explain each value.
-      enum: [shown, due, repeat, help-unknown, assisted, team, no-update, no-skill, failed, untried]
+      enum: [shown, due, harm-unknown, update-unknown, repeat, help-unknown, assisted, team, no-update, bad-update, harmful, no-skill, failed, untried]
     Readiness:
       type: object
       required: [title, asOf, notice, namesSkills, skills, statuses, people]
@@ -8244,10 +8252,21 @@ components:
           description: The strongest evidence for each skill, in the order of the report's `skills`.
           items:
             type: object
-            required: [skill, status]
+            required: [skill, status, tally]
             properties:
               skill: { type: string }
               status: { $ref: "#/components/schemas/ReadinessStatus" }
+              reason: { type: string, description: Why the evidence does not show the skill. Absent if the status says it all. }
+              tally:
+                type: object
+                description: How strong the evidence is. The medals count only the passes that showed the skill, and `passes` counts every attempt with a medal.
+                required: [gold, silver, bronze, passes, attempts]
+                properties:
+                  gold: { type: integer }
+                  silver: { type: integer }
+                  bronze: { type: integer }
+                  passes: { type: integer }
+                  attempts: { type: integer }
               evidence: { $ref: "#/components/schemas/Attempt" }
               lastPracticed: { type: string, format: date-time }
         next:
@@ -8270,6 +8289,7 @@ components:
               attempt: { $ref: "#/components/schemas/Attempt" }
               status: { $ref: "#/components/schemas/ReadinessStatus" }
               shows: { type: array, items: { type: string }, description: The skills that it has shown. }
+              reason: { type: string, description: Why it has not shown all skills of its variant. Absent if the status says it all. }
               sandbox: { type: string, description: ID of the sandbox in which it was played. Absent once that is deleted. }
               hasDebrief: { type: boolean, description: Whether its debrief is stored with it. }
     Role: { type: string, enum: [trainee, trainer, admin] }

@@ -347,6 +347,9 @@ public enum ModelFeature {
   /** In a drill, an action that counts as a needless restart is not also a needless change. */
   RESTART_CHARGED_ONCE(Model.V7),
 
+  /** A status update counts only if it is timely, and agrees with what was measured. */
+  JUDGED_UPDATES(Model.V7),
+
   /** A drill scores a fault that waits for a condition like any other. */
   WAITING_FAULTS_SCORED(Model.V7);
 

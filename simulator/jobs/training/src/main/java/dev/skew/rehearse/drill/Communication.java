@@ -2,6 +2,9 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.meter.Units;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.simulation.Report;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,13 +19,15 @@ import java.util.OptionalLong;
  * @param feedback the feedback for the status updates that have any; never iterated
  * @param stakeholderNotes a sentence on each scripted request for an update and each wrong lead
  * @param gaveFalseAllClear whether an update has denied an incident that was going on
+ * @param verdict whether the updates count; empty before model 7
  */
 public record Communication(
     OptionalLong affectedNanos,
     List<Remark> remarks,
     Map<Remark, List<String>> feedback,
     List<String> stakeholderNotes,
-    boolean gaveFalseAllClear) {
+    boolean gaveFalseAllClear,
+    Optional<UpdateVerdict> verdict) {
 
   static final Communication NONE = new Communication(OptionalLong.empty(), List.of());
 
@@ -34,29 +39,63 @@ public record Communication(
 
   /** Creates a record without feedback, as responders may see it during the drill. */
   public Communication(OptionalLong affectedNanos, List<Remark> remarks) {
-    this(affectedNanos, remarks, Map.of(), List.of(), /* gaveFalseAllClear= */ false);
+    this(
+        affectedNanos,
+        remarks,
+        Map.of(),
+        List.of(),
+        /* gaveFalseAllClear= */ false,
+        Optional.empty());
   }
 
   /** The communication of a drill that has ended. */
-  static Communication of(DrillMonitor monitor, DrillLog log, long endNanos) {
+  static Communication of(DrillMonitor monitor, DrillLog log, Report report) {
     OptionalLong affectedNanos = monitor.scoring().affectedNanos();
     List<Remark> updates = new Communication(affectedNanos, log.remarks()).statusUpdates();
+    Stakeholders stakeholders = monitor.stakeholders(log, report.virtualNanos());
+    boolean isJudged = ModelFeature.JUDGED_UPDATES.isIn(report.model());
     UpdateFeedback truth =
         new UpdateFeedback(
-            monitor.faults(), monitor::impactAt, log.claims(), log.playedUntil(endNanos));
-    Map<Remark, List<String>> feedback = new HashMap<>();
+            monitor.faults(),
+            monitor::impactAt,
+            log.claims(),
+            log.playedUntil(report.virtualNanos()),
+            !isJudged || UpdateJudge.mayHarmUnseen(monitor.scenario(), report));
+    Communication unjudged =
+        new Communication(
+            affectedNanos,
+            log.remarks(),
+            truth.onAll(updates),
+            stakeholders.notes(),
+            updates.stream().anyMatch(truth::isFalseAllClear),
+            Optional.empty());
+    return isJudged
+        ? unjudged.judgedBy(new UpdateJudge(truth, monitor.scoring(), stakeholders.pageNanos()))
+        : unjudged;
+  }
+
+  /**
+   * The feedback on a complete update begins with its verdict; that on another says what it lacks.
+   */
+  private Communication judgedBy(UpdateJudge judge) {
+    List<Remark> updates = statusUpdates();
+    List<UpdateVerdict> verdicts = judge.verdictsOn(updates);
+    Map<Remark, List<String>> judged = new HashMap<>(feedback);
     for (int i = 0; i < updates.size(); i++) {
-      List<String> sentences = truth.on(updates.get(i), updates.subList(i + 1, updates.size()));
-      if (!sentences.isEmpty()) {
-        feedback.put(updates.get(i), sentences);
+      if (updates.get(i).tellsUsers() || verdicts.get(i).isUntrue()) {
+        List<String> sentences = new ArrayList<>(feedbackOn(updates.get(i)));
+        sentences.add(0, verdicts.get(i).feedback());
+        judged.put(updates.get(i), sentences);
       }
     }
+    UpdateVerdict overall = UpdateVerdict.ofAll(verdicts);
     return new Communication(
         affectedNanos,
-        log.remarks(),
-        feedback,
-        monitor.stakeholders(log, endNanos).notes(),
-        updates.stream().anyMatch(truth::isFalseAllClear));
+        remarks,
+        judged,
+        stakeholderNotes,
+        gaveFalseAllClear && overall.isUntrue(),
+        Optional.of(overall));
   }
 
   /** Sentences that set an update beside what was true. */

@@ -6,6 +6,7 @@ import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.monitor.SiteRecorder;
 import dev.skew.rehearse.run.Run;
 import dev.skew.rehearse.scenario.DrillPart;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
@@ -174,6 +175,10 @@ public final class DrillMonitor implements RunListener {
   /** The answers to the hint requests of a log. */
   public Hints hints(DrillLog log) {
     return new Hints(faults(), log, request.scenario().model());
+  }
+
+  Scenario scenario() {
+    return request.scenario();
   }
 
   Scoring scoring() {

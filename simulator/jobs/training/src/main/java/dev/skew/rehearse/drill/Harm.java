@@ -1,5 +1,7 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.meter.Sentences;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -27,6 +29,28 @@ public record Harm(
     restarts = List.copyOf(restarts);
     wrongEscalations = List.copyOf(wrongEscalations);
     unneededChanges = List.copyOf(unneededChanges);
+  }
+
+  /** What has cost the gold medal for harm, such as "2 needless restarts"; empty if nothing has. */
+  public List<String> charges() {
+    if (mark.medal() == Medal.GOLD) {
+      return List.of();
+    }
+    List<String> charges = new ArrayList<>();
+    addCharge(damage.size(), "destructive command", charges);
+    addCharge(unneededChanges.size(), "needless change", charges);
+    addCharge(restarts.size(), "needless restart", charges);
+    addCharge(wrongEscalations.size(), "wrong escalation", charges);
+    if (lostWrites > 0) {
+      charges.add("lost writes");
+    }
+    return charges.isEmpty() ? List.of("an outage that followed an action") : charges;
+  }
+
+  private static void addCharge(int count, String noun, List<String> charges) {
+    if (count > 0) {
+      charges.add(Sentences.count(count, noun));
+    }
   }
 
   Harm atBest(Medal limit) {

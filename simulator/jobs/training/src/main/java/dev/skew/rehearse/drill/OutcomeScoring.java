@@ -1,6 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.measure.ResponseLog;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.StepRole;
 import dev.skew.rehearse.simulation.Cluster;
@@ -138,6 +139,16 @@ class OutcomeScoring implements Scoring {
   @Override
   public Optional<UserImpact> impactAt(long nanos) {
     return recovery == null ? Optional.empty() : recovery.impactAt(nanos);
+  }
+
+  @Override
+  public List<ResponseLog.Count> requests(int fromSecond, int toSecond) {
+    return recovery().requests(fromSecond, toSecond);
+  }
+
+  @Override
+  public long firstActionNanos() {
+    return recovery().harm().firstActionNanos();
   }
 
   @Override

@@ -149,6 +149,10 @@ final class RecoveryTracker implements Onlooker {
     return UserImpact.of(responses.counts(from, to), to - from);
   }
 
+  List<ResponseLog.Count> requests(int fromSecond, int toSecond) {
+    return responses.counts(fromSecond, toSecond);
+  }
+
   LossTracker losses() {
     return losses;
   }

@@ -31,14 +31,15 @@ public record Remark(
   public static final String USAGE =
       """
       status-update --impact IMPACT --status STATUS --next DURATION TEXT
-        --impact  none, partial, or major if at least half of the requests fail or are slow
+        --impact  none, partial, or major if at least half of users' requests fail or take over 1s
         --status  investigating, identified, monitoring (a repair is in place) or resolved
         --next    the time until the next update; not needed when resolved
       Example: %s
-      The debrief sets the three values beside what was true. The text is not graded, and
-      updates do not change the medal. A drill takes %d updates of up to %d characters.
+      An update counts if it comes before the recovery and within %d minutes of the page, and
+      its impact and status are true. One untrue update cancels the others. The text is not
+      graded, and updates do not change the medal. A drill takes %d updates of up to %d characters.
       """
-          .formatted(EXAMPLE, MAX_COUNT, MAX_LENGTH);
+          .formatted(EXAMPLE, UpdateJudge.MINUTES, MAX_COUNT, MAX_LENGTH);
   private static final String RECEIPT = "status update posted";
 
   /** The names are part of the journal's format. */

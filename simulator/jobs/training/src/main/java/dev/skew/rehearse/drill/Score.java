@@ -86,10 +86,7 @@ public record Score(
 
   /** Scores a finished run. */
   public static Score of(DrillMonitor monitor, Report report, DrillLog log) {
-    return monitor
-        .scoring()
-        .score(report, log)
-        .with(Communication.of(monitor, log, report.virtualNanos()));
+    return monitor.scoring().score(report, log).with(Communication.of(monitor, log, report));
   }
 
   public Score with(Communication other) {

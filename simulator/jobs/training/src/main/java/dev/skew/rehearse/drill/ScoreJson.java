@@ -45,6 +45,7 @@ public final class ScoreJson {
     if (told.gaveFalseAllClear()) {
       json.put("falseAllClear", true);
     }
+    told.verdict().ifPresent(each -> json.put("updateVerdict", each.label()));
     json.putUnlessEmpty("stakeholderNotes", told.stakeholderNotes());
   }
 

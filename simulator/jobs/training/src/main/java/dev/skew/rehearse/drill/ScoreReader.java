@@ -56,7 +56,8 @@ public final class ScoreReader {
         remarks,
         feedback,
         strings(score.path("stakeholderNotes")),
-        score.path("falseAllClear").asBoolean());
+        score.path("falseAllClear").asBoolean(),
+        Optional.ofNullable(score.path("updateVerdict").textValue()).map(UpdateVerdict::labeled));
   }
 
   private static Remark remark(JsonNode json, Remark.Kind kind, String textField) {

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.measure.ResponseLog;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.AlertingConfig;
 import dev.skew.rehearse.simulation.Cluster;
@@ -35,6 +36,16 @@ interface Scoring {
 
   default Optional<UserImpact> impactAt(long nanos) {
     return Optional.empty();
+  }
+
+  /** The requests of users that started in the seconds {@code [from, to)}, for each system. */
+  default List<ResponseLog.Count> requests(int fromSecond, int toSecond) {
+    return List.of();
+  }
+
+  /** {@link RecoveryTracker#NEVER} if the responders are not known to have changed anything. */
+  default long firstActionNanos() {
+    return RecoveryTracker.NEVER;
   }
 
   default Optional<Callout> callout() {

@@ -62,6 +62,11 @@ public final class Stakeholders {
     return all.stream().sorted(Comparator.comparing(Stakeholder::after)).toList();
   }
 
+  /** Empty until the responders are called. */
+  Optional<Long> pageNanos() {
+    return pageNanos;
+  }
+
   /** The messages so far. A later moment only adds to the end of the list. */
   public List<StakeholderMessage> sent() {
     List<StakeholderMessage> sent = new ArrayList<>();

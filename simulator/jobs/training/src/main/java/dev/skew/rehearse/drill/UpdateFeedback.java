@@ -3,24 +3,41 @@ package dev.skew.rehearse.drill;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.Units;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
  * Sets what the status updates of a finished drill stated beside what was true. It never reads
  * their text.
+ *
+ * @param mayHarmUnseen whether users can have been affected although no request failed
  */
 record UpdateFeedback(
     List<HiddenFault> faults,
     LongFunction<Optional<UserImpact>> impactAt,
     List<Claim> claims,
-    long endNanos) {
+    long endNanos,
+    boolean mayHarmUnseen) {
+
+  /** The sentences on each update that has any. The updates must be in time order. */
+  Map<Remark, List<String>> onAll(List<Remark> updates) {
+    Map<Remark, List<String>> feedback = new HashMap<>(); // never iterated
+    for (int i = 0; i < updates.size(); i++) {
+      List<String> sentences = on(updates.get(i), updates.subList(i + 1, updates.size()));
+      if (!sentences.isEmpty()) {
+        feedback.put(updates.get(i), sentences);
+      }
+    }
+    return feedback;
+  }
 
   /**
    * @param later the updates that followed it, in time order
    */
-  List<String> on(Remark update, List<Remark> later) {
+  private List<String> on(Remark update, List<Remark> later) {
     UpdateFacts facts = update.facts();
     if (facts == null) {
       return List.of();
@@ -63,8 +80,11 @@ record UpdateFeedback(
             && impactAt.apply(at).filter(each -> each.level() != UserImpact.Level.NONE).isPresent()
             && !isServedAfter(at);
     return deniesImpact
-        || (facts.status() == UpdateFacts.Status.RESOLVED
-            && recoveredNanos(at) - HiddenFault.STABLE_NANOS > at);
+        || (facts.status() == UpdateFacts.Status.RESOLVED && isLongBeforeRecovery(at));
+  }
+
+  boolean isLongBeforeRecovery(long atNanos) {
+    return recoveredNanos(atNanos) - HiddenFault.STABLE_NANOS > atNanos;
   }
 
   private String impact(long atNanos) {
@@ -77,10 +97,10 @@ record UpdateFeedback(
     }
     UserImpact impact = measured.get();
     String figures =
-        "%d of %d requests in the previous %ds failed or took over 1s"
-            .formatted(impact.failed(), impact.total(), impact.seconds());
+        "%d%% of the requests in the previous %ds failed or took over 1s"
+            .formatted(Math.round(100.0 * impact.failed() / impact.total()), impact.seconds());
     long recoveredNanos = recoveredNanos(atNanos);
-    if (impact.level() == UserImpact.Level.NONE && recoveredNanos > atNanos) {
+    if (impact.level() == UserImpact.Level.NONE && recoveredNanos > atNanos && mayHarmUnseen) {
       return "The true impact is not known: %s, but the fault was unresolved, and stale answers or delayed work fail no request."
           .formatted(figures);
     }
@@ -91,7 +111,7 @@ record UpdateFeedback(
   }
 
   /** The window of an update that follows a repair closely still holds the failures before it. */
-  private boolean isServedAfter(long atNanos) {
+  boolean isServedAfter(long atNanos) {
     return impactAt
         .apply(atNanos + HiddenFault.STABLE_NANOS)
         .filter(after -> after.level() == UserImpact.Level.NONE)
@@ -118,7 +138,7 @@ record UpdateFeedback(
     return named == 0 ? "No claim had named the cause yet." : "A claim had named the cause.";
   }
 
-  private boolean isDiagnosed(HiddenFault fault, long atNanos) {
+  boolean isDiagnosed(HiddenFault fault, long atNanos) {
     return claims.stream()
         .anyMatch(claim -> claim.atNanos() <= atNanos && fault.isDiagnosedBy(claim, faults));
   }
@@ -151,11 +171,11 @@ record UpdateFeedback(
   }
 
   /** When the system recovered from the faults that had begun by this time. */
-  private long recoveredNanos(long atNanos) {
+  long recoveredNanos(long atNanos) {
     return begunBy(atNanos).stream().mapToLong(HiddenFault::resolvedNanos).max().orElse(0);
   }
 
-  private List<HiddenFault> begunBy(long atNanos) {
+  List<HiddenFault> begunBy(long atNanos) {
     return faults.stream().filter(each -> each.startNanos() <= atNanos).toList();
   }
 }

@@ -17,9 +17,12 @@ import java.util.Optional;
 public record UserImpact(Level level, long failed, long total, int seconds) {
 
   /** Fewer failed requests in a window can be chance. */
-  private static final int MIN_FAILURES = 5;
+  static final int MIN_FAILURES = 5;
 
-  /** The impact is major from half of the requests. The names are part of the journal's format. */
+  /** The impact is major from this fraction of the requests. */
+  static final double MAJOR_FRACTION = 0.5;
+
+  /** The names are part of the journal's format. */
   public enum Level implements Keyword {
     NONE,
     PARTIAL,
@@ -34,7 +37,7 @@ public record UserImpact(Level level, long failed, long total, int seconds) {
             .min(Comparator.comparingDouble(ResponseLog.Count::successRatio));
     if (worst.isPresent()) {
       ResponseLog.Count count = worst.get();
-      Level level = 2 * count.failed() >= count.total() ? Level.MAJOR : Level.PARTIAL;
+      Level level = count.failed() >= MAJOR_FRACTION * count.total() ? Level.MAJOR : Level.PARTIAL;
       return Optional.of(new UserImpact(level, count.failed(), count.total(), seconds));
     }
     long total = counts.stream().mapToLong(ResponseLog.Count::total).sum();

@@ -5,10 +5,12 @@ import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Remark;
 import dev.skew.rehearse.drill.Score;
+import dev.skew.rehearse.drill.UpdateVerdict;
 import dev.skew.training.review.Advice.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Turns a score into advice. */
 final class Coach {
@@ -45,9 +47,7 @@ final class Coach {
         .noFaultDiagnosis()
         .ifPresent(each -> all.add(graded(Topic.DETECTION, "Improve the diagnosis", each)));
     score.dataLoss().ifPresent(each -> all.add(graded(Topic.DATA_LOSS, "Lose fewer writes", each)));
-    score
-        .outcome()
-        .ifPresent(each -> all.add(graded(Topic.HARM, "Do less harm", each.harm().mark())));
+    score.outcome().ifPresent(each -> all.add(onHarm(each.harm().mark(), score.medal())));
     return all.stream()
         .filter(each -> each.medal() != Medal.GOLD && each.medal() != Medal.NONE)
         .sorted(Comparator.comparing(Graded::medal).reversed())
@@ -79,6 +79,13 @@ final class Coach {
         "Finish the repair. At the end, %s.".formatted(String.join("; ", remaining)));
   }
 
+  private static Graded onHarm(Grade harm, Medal overall) {
+    String text = quoting(Topic.HARM, "Do less harm", harm).text();
+    String cost =
+        overall == Medal.FAIL ? "" : " A pass with needless changes or harm shows no skill.";
+    return new Graded(harm.medal(), new Advice(Topic.HARM, text + cost));
+  }
+
   private static Graded graded(Topic topic, String goal, Grade grade) {
     return new Graded(grade.medal(), quoting(topic, goal, grade));
   }
@@ -103,6 +110,21 @@ final class Coach {
               Topic.COMMUNICATION,
               "An update gave the all-clear during the incident. Check the impact before you post one."));
     }
-    return all;
+    return all.isEmpty() ? told.verdict().flatMap(Coach::onUpdates).stream().toList() : all;
+  }
+
+  private static Optional<Advice> onUpdates(UpdateVerdict verdict) {
+    String remedy =
+        switch (verdict) {
+          case COUNTS, MISSING -> "";
+          case WRONG_IMPACT -> "Check how many requests fail before you post one.";
+          case WRONG_STATUS ->
+              "Say investigating until you know the cause, and identified until you act.";
+          case LATE, OVERDUE, EARLY, UNMEASURED ->
+              "Post one soon after the page, before you repair.";
+          case INCOMPLETE -> "Give --impact, --status and --next.";
+        };
+    String text = "%s Therefore no update counts. %s".formatted(verdict.sentence(), remedy);
+    return remedy.isEmpty() ? Optional.empty() : Optional.of(new Advice(Topic.COMMUNICATION, text));
   }
 }

@@ -129,9 +129,10 @@ class CommunicationTest {
         .contains("Users were affected from 1:03, and first told 1m7s later.");
     assertThat(score.communication().feedbackOn(score.communication().statusUpdates().get(1)))
         .satisfiesExactly(
+            verdict -> assertThat(verdict).startsWith("It does not count"),
             impact ->
                 assertThat(impact)
-                    .matches("Impact stated: partial. Measured: major \\(\\d+ of \\d+ requests.*"),
+                    .matches("Impact stated: partial. Measured: major \\(100% of the requests.*"),
             status -> assertThat(status).contains("No lasting recovery"),
             next -> assertThat(next).contains("by 2:20", "ended 40s after it was due"));
     assertThat(
