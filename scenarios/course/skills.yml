@@ -17,8 +17,6 @@ skills:
       - sporadic-errors
       - requests-time-out
       - timeouts-everywhere
-      - bad-night
-      - final-exam
 
   - name: rollback
     description: Find the release or setting that did harm among harmless ones, and take it back.
@@ -49,7 +47,7 @@ skills:
 
   - name: quorum
     description: Bring back members that are down or cut off, without costing the majority.
-    drills: [member-down, no-leader, member-stays-down, two-leaders, cluster-unavailable, two-clusters, final-exam]
+    drills: [member-down, no-leader, member-stays-down, two-leaders, cluster-unavailable, two-clusters, bad-night, final-exam]
 
   - name: clocks
     description: Recognize a wrong clock by its effects, and correct it.
@@ -59,6 +57,7 @@ skills:
       - tls-errors/clock-ahead
       - tls-errors/time-server
       - tls-errors/all-clocks
+      - bad-night
       - final-exam
 
   - name: resources
@@ -66,7 +65,7 @@ skills:
     drills: [filesystem-alert, slow-commits, memory-alert, writes-rejected]
 
   - name: databases
-    description: Clear locks, lag and stalled replication in a data store.
+    description: Find why a data store is stuck, slow or inconsistent, and repair it.
     drills:
       - statements-wait
       - stale-reads
@@ -80,5 +79,5 @@ skills:
       - replicas-disagree
 
   - name: communication
-    description: Give users a complete status update during an incident.
+    description: Give users a timely and true status update during an incident.
     statusUpdate: true

@@ -4,6 +4,7 @@ import dev.skew.kernel.text.Opening;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.runs.document.Block;
 import dev.skew.runs.document.Document;
+import dev.skew.runs.document.Items;
 import dev.skew.runs.document.Paragraph;
 import dev.skew.runs.document.Section;
 import dev.skew.runs.document.Table;
@@ -16,6 +17,7 @@ import dev.skew.training.readiness.PersonReadiness.Entry;
 import dev.skew.training.readiness.PersonReadiness.Standing;
 import dev.skew.training.readiness.Readiness;
 import dev.skew.training.readiness.Status;
+import dev.skew.training.readiness.Tally;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,20 +57,32 @@ final class ReadinessDocument {
             .formatted(
                 person.trainee(), person.shown(), Sentences.count(person.skills().size(), "skill")),
         Table.of(
-                List.of("SKILL", "STATUS", "LAST PRACTICED", "PLAY"),
+                List.of("SKILL", "STATUS", "SHOWN BY", "PASSES", "LAST PRACTICED", "PLAY"),
                 person.skills(),
                 each -> skill(each, person))
             .unwrapped(),
+        Items.of(reasons(person)),
         Paragraph.of("Next: %s, for %s. %s".formatted(next.drill(), next.skill(), next.reason())));
+  }
+
+  /** Why passes have not shown a skill. */
+  private static List<String> reasons(PersonReadiness person) {
+    return person.skills().stream()
+        .filter(each -> !each.reason().isEmpty())
+        .map(each -> "%s is not shown. %s".formatted(each.skill(), each.reason()))
+        .toList();
   }
 
   private static Table.Row skill(Standing standing, PersonReadiness person) {
     Instant practiced = standing.lastPracticed();
+    Tally tally = standing.tally();
     return Table.Row.of(
         Text.of(standing.skill()),
         standing.status() == Status.SHOWN
             ? Text.of(Tone.GOOD, standing.words())
             : Text.of(standing.words()),
+        Text.of(tally.medals()),
+        Text.of(tally.attempts() == 0 ? "" : tally.passes() + " of " + tally.attempts()),
         Text.of(practiced == null ? "never" : Readiness.day(practiced)),
         Text.of(person.drillFor(standing.skill())));
   }

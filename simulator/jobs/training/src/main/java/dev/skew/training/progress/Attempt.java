@@ -3,8 +3,10 @@ package dev.skew.training.progress;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.drill.Harm;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreReader;
+import dev.skew.rehearse.drill.UpdateVerdict;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.training.course.Assignment;
 import java.nio.charset.StandardCharsets;
@@ -56,8 +58,49 @@ public record Attempt(
    *
    * @param assisted whether there was a hint, or another person acted in a solo attempt
    * @param toldUsers whether users got a complete status update, and no false all-clear
+   * @param harm the {@link Harm#charges charges} for harm; null if they were not scored, or if
+   *     release 1.2.0 recorded the attempt
+   * @param updateVerdict whether the status updates count; null before model 7
    */
-  public record Conduct(boolean assisted, boolean toldUsers) {}
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  public record Conduct(
+      boolean assisted,
+      boolean toldUsers,
+      @Nullable List<String> harm,
+      @Nullable UpdateVerdict updateVerdict) {
+
+    public Conduct {
+      harm = harm == null ? null : List.copyOf(harm);
+    }
+
+    static Conduct of(Score score) {
+      return new Conduct(
+          score.isAssisted(),
+          score.communication().hasToldUsersTruly(),
+          score.outcome().map(each -> each.harm().charges()).orElse(null),
+          score.communication().verdict().orElse(null));
+    }
+
+    private static Conduct read(JsonNode json) {
+      JsonNode harm = json.path("harm");
+      JsonNode verdict = json.path("updateVerdict");
+      return new Conduct(
+          json.path("assisted").asBoolean(),
+          json.path("toldUsers").asBoolean(),
+          harm.isArray() ? harm.valueStream().map(JsonNode::asText).toList() : null,
+          verdict.isTextual() ? UpdateVerdict.labeled(verdict.asText()) : null);
+    }
+
+    private void writeTo(JsonObject json) {
+      json.put("assisted", assisted).put("toldUsers", toldUsers);
+      if (harm != null) {
+        json.put("harm", harm);
+      }
+      if (updateVerdict != null) {
+        json.put("updateVerdict", updateVerdict.label());
+      }
+    }
+  }
 
   /** How long a person is taken to remember an incident, and to keep a skill without using it. */
   public static final Duration MEMORY = Duration.ofDays(90);
@@ -97,8 +140,6 @@ public record Attempt(
   /** An attempt that ends now, with a score in the JSON format of the HTTP API. */
   public static Attempt of(
       String id, String trainee, String course, Scenario drill, long seed, JsonNode score) {
-    Score read = ScoreReader.read(score.toString());
-    boolean toldUsers = read.communication().hasToldUsersTruly();
     return new Attempt(
         id,
         trainee,
@@ -113,7 +154,7 @@ public record Attempt(
         /* isAbandoned= */ false,
         /* isTeam= */ false,
         /* isPractice= */ false,
-        new Conduct(read.isAssisted(), toldUsers));
+        Conduct.of(ScoreReader.read(score.toString())));
   }
 
   /**
@@ -198,9 +239,7 @@ public record Attempt(
         json.path("abandoned").asBoolean(),
         json.path("team").asBoolean(),
         json.path("practice").asBoolean(),
-        json.path("assisted").isBoolean()
-            ? new Conduct(json.path("assisted").asBoolean(), json.path("toldUsers").asBoolean())
-            : null);
+        json.path("assisted").isBoolean() ? Conduct.read(json) : null);
   }
 
   private static String text(JsonNode json, String field) {
@@ -317,7 +356,7 @@ public record Attempt(
       json.put("abandoned", true);
     }
     if (conduct != null) {
-      json.put("assisted", conduct.assisted()).put("toldUsers", conduct.toldUsers());
+      conduct.writeTo(json);
     }
   }
 }

@@ -20,29 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Applies the rules of readiness to the attempts of one person. */
 final class Assessor {
-
-  /**
-   * An attempt in the light of those before it.
-   *
-   * @param status what it counts as for a skill that lists its variant
-   */
-  private record Judged(Attempt attempt, Variant variant, Status status) {
-
-    Status statusFor(Skill skill) {
-      if (!skill.needsStatusUpdate() || status == Status.FAILED) {
-        return status;
-      }
-      Attempt.Conduct conduct = attempt.conduct();
-      return conduct == null || conduct.toldUsers() ? status : Status.NO_UPDATE;
-    }
-
-    boolean concerns(Skill skill) {
-      return skill.variants().contains(variant);
-    }
-  }
 
   /**
    * The variant to practice for a skill.
@@ -74,7 +57,7 @@ final class Assessor {
               .orElse(attempt.cause());
       Variant variant = new Variant(attempt.drill(), cause);
       if (!attempt.isPractice()) {
-        attempts.add(new Judged(attempt, variant, judge(attempt, variant)));
+        attempts.add(new Judged(attempt, variant, attempt.ended().isBefore(newFrom(variant))));
       }
       forgotten.put(variant, attempt.forgotten());
       // The causes of an exam share most of their faults.
@@ -88,19 +71,6 @@ final class Assessor {
                       .forEach(each -> forgotten.put(each, attempt.forgotten())));
     }
     Collections.reverse(attempts);
-  }
-
-  private Status judge(Attempt attempt, Variant variant) {
-    if (!attempt.passes()) {
-      return Status.FAILED;
-    }
-    if (attempt.hadHelp()) {
-      return attempt.isTeam() ? Status.TEAM : Status.ASSISTED;
-    }
-    if (attempt.conduct() == null) {
-      return Status.HELP_UNKNOWN;
-    }
-    return attempt.ended().isBefore(newFrom(variant)) ? Status.REPEAT : Status.SHOWN;
   }
 
   private Instant newFrom(Variant variant) {
@@ -123,15 +93,21 @@ final class Assessor {
             .filter(skill -> judged.statusFor(skill) == Status.SHOWN)
             .map(Skill::name)
             .toList();
+    SortedSet<Status> statuses = new TreeSet<>();
+    concerned.forEach(skill -> statuses.add(judged.statusFor(skill)));
     Status status = judged.status();
-    if (status == Status.SHOWN && shows.isEmpty()) {
-      status = concerned.isEmpty() ? Status.NO_SKILL : Status.NO_UPDATE;
+    if (status == Status.SHOWN) {
+      status = statuses.isEmpty() ? Status.NO_SKILL : statuses.first();
     }
+    statuses.add(status);
+    String reason =
+        statuses.stream().map(judged::reasonFor).collect(Collectors.joining(" ")).strip();
     String sandbox = judged.attempt().sandbox();
     return new Entry(
         judged.attempt(),
         status,
         shows,
+        reason,
         sandboxes.contains(sandbox) ? sandbox : "",
         /* hasDebrief= */ false);
   }
@@ -139,13 +115,18 @@ final class Assessor {
   private Standing standing(Skill skill) {
     List<Judged> own = attempts.stream().filter(each -> each.concerns(skill)).toList();
     if (own.isEmpty()) {
-      return new Standing(skill.name(), Status.UNTRIED, null, null);
+      return new Standing(skill.name(), Status.UNTRIED, "", Tally.of(skill, own), null, null);
     }
     Judged best = Collections.min(own, Comparator.comparing(each -> each.statusFor(skill)));
     Status status = best.statusFor(skill);
     boolean isDue = status == Status.SHOWN && !now.isBefore(best.attempt().forgotten());
     return new Standing(
-        skill.name(), isDue ? Status.DUE : status, best.attempt(), own.get(0).attempt().ended());
+        skill.name(),
+        isDue ? Status.DUE : status,
+        best.reasonFor(status),
+        Tally.of(skill, own),
+        best.attempt(),
+        own.get(0).attempt().ended());
   }
 
   /** The easiest variant that was never seen, or else the one that was seen longest ago. */

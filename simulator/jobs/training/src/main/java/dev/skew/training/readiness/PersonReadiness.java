@@ -22,11 +22,17 @@ public record PersonReadiness(
   /**
    * The strongest evidence for one skill.
    *
+   * @param reason why the evidence does not show the skill; empty if the status says it all
    * @param evidence the latest attempt with that status; null if the skill is untried
    * @param lastPracticed the end of the latest attempt with any status; null if there is none
    */
   public record Standing(
-      String skill, Status status, @Nullable Attempt evidence, @Nullable Instant lastPracticed) {
+      String skill,
+      Status status,
+      String reason,
+      Tally tally,
+      @Nullable Attempt evidence,
+      @Nullable Instant lastPracticed) {
 
     /** The status with its date. */
     public String words() {
@@ -36,7 +42,8 @@ public record PersonReadiness(
     }
 
     private void writeTo(JsonObject json) {
-      json.put("skill", skill).put("status", status.label());
+      json.put("skill", skill).put("status", status.label()).putUnlessEmpty("reason", reason);
+      tally.writeTo(json.putObject("tally"));
       if (evidence != null) {
         evidence.writeTo(json.putObject("evidence"));
       }
@@ -47,6 +54,8 @@ public record PersonReadiness(
       return new Standing(
           json.path("skill").asText(),
           Status.read(json.path("status")),
+          json.path("reason").asText(""),
+          Tally.read(json.path("tally")),
           json.has("evidence") ? Attempt.read(json.path("evidence")) : null,
           json.has("lastPracticed") ? Instant.parse(json.path("lastPracticed").asText()) : null);
     }
@@ -73,11 +82,17 @@ public record PersonReadiness(
    * An attempt, with what it counts as.
    *
    * @param shows the names of the skills that it has shown
+   * @param reason why it has not shown all skills of its variant; empty if the status says it all
    * @param sandbox the ID of the sandbox in which it was played; empty if that is not stored
    * @param hasDebrief whether its debrief is stored with it
    */
   public record Entry(
-      Attempt attempt, Status status, List<String> shows, String sandbox, boolean hasDebrief) {
+      Attempt attempt,
+      Status status,
+      List<String> shows,
+      String reason,
+      String sandbox,
+      boolean hasDebrief) {
 
     public Entry {
       shows = List.copyOf(shows);
@@ -85,13 +100,21 @@ public record PersonReadiness(
 
     private Entry withDebrief(Predicate<Attempt> isStored) {
       return new Entry(
-          attempt, status, shows, sandbox, !attempt.isAbandoned() && isStored.test(attempt));
+          attempt,
+          status,
+          shows,
+          reason,
+          sandbox,
+          !attempt.isAbandoned() && isStored.test(attempt));
     }
 
     private void writeTo(JsonObject json) {
       attempt.writeTo(json.putObject("attempt"));
       json.put("hasDebrief", hasDebrief);
-      json.put("status", status.label()).put("shows", shows).putUnlessEmpty("sandbox", sandbox);
+      json.put("status", status.label())
+          .put("shows", shows)
+          .putUnlessEmpty("reason", reason)
+          .putUnlessEmpty("sandbox", sandbox);
     }
 
     private static Entry read(JsonNode json) {
@@ -99,6 +122,7 @@ public record PersonReadiness(
           Attempt.read(json.path("attempt")),
           Status.read(json.path("status")),
           json.path("shows").valueStream().map(JsonNode::asText).toList(),
+          json.path("reason").asText(""),
           json.path("sandbox").asText(""),
           json.path("hasDebrief").asBoolean());
     }

@@ -47,7 +47,13 @@ public record Readiness(
           "last_practiced",
           "next_drill",
           "as_of",
-          "notice");
+          "notice",
+          "gold",
+          "silver",
+          "bronze",
+          "passes",
+          "attempts",
+          "reason");
 
   /** What trainees may know about a skill. */
   public record Column(String name, String description, List<String> drills) {
@@ -148,6 +154,7 @@ public record Readiness(
 
   private List<String> cells(PersonReadiness person, Standing standing) {
     Optional<Attempt> evidence = Optional.ofNullable(standing.evidence());
+    Tally tally = standing.tally();
     return List.of(
         person.trainee(),
         standing.skill(),
@@ -159,6 +166,12 @@ public record Readiness(
         Optional.ofNullable(standing.lastPracticed()).map(Readiness::day).orElse(""),
         person.drillFor(standing.skill()),
         day(asOf),
-        NOTICE);
+        NOTICE,
+        String.valueOf(tally.gold()),
+        String.valueOf(tally.silver()),
+        String.valueOf(tally.bronze()),
+        String.valueOf(tally.passes()),
+        String.valueOf(tally.attempts()),
+        standing.reason());
   }
 }

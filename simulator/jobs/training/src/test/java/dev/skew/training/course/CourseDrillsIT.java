@@ -13,6 +13,7 @@ import dev.skew.rehearse.drill.PlayedDrill;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.testkit.Soak;
+import dev.skew.training.review.Lead;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,8 +30,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Plays drills with the reference responder, and each cause with bad ones: two drills, or all in
- * the soak profile. {@code -Dskew.drill=REGEX} selects drills by name.
+ * Plays drills with the reference responder, and with bad ones: two drills, or all in the soak
+ * profile. It checks the medals, and the skills that each play shows. {@code -Dskew.drill=REGEX}
+ * selects drills by name, and {@code -Dskew.seeds=N} the number of seeds.
  *
  * <p>To add a drill, put {@code NAME.yaml} and its responder {@code NAME.sh} in {@code
  * scenarios/course}, list it in {@code index.txt}, and add a row to {@code CourseRunbooksIT} for
@@ -41,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Soak.LONG)
 class CourseDrillsIT {
 
-  private static final int SEEDS = Soak.ENABLED ? 10 : 1;
+  private static final int SEEDS = Integer.getInteger("skew.seeds", Soak.ENABLED ? 20 : 1);
 
   private static final String DRILLS =
       System.getProperty("skew.drill", Soak.ENABLED ? ".*" : "member-down|double-charges");
@@ -55,6 +57,10 @@ class CourseDrillsIT {
 
     RunRequest request() {
       return RunRequest.of(drill.scenario(), seed);
+    }
+
+    SkillChecks skills() {
+      return new SkillChecks(drill, seed);
     }
 
     RunRequest until(long nanos) {
@@ -86,7 +92,7 @@ class CourseDrillsIT {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void onlyDiagnosisAndRepairWinGold(Case each) {
+  void onlyDiagnosisAndRepairWinGoldAndShowSkills(Case each) {
     Responder.Response reference = playReference(each);
 
     if (each.isFirstOfItsCause()) {
@@ -95,12 +101,16 @@ class CourseDrillsIT {
       reference.drill().monitor().reuseUnattendedRunOf(idle.drill().monitor());
       assertExpectedPages(each, idle);
       assertNeedsRepair(idle.drill(), reference.drill());
-      if (!each.isRepairedByRestartingAll()) {
-        assertNoGold("restart-everything.sh", each, reference.drill());
-      }
-      assertNoGold("try-everything.sh", each, reference.drill());
     }
+    if (!each.isRepairedByRestartingAll()) {
+      assertNoGoldOrSkill(script("restart-everything.sh"), each, reference.drill());
+    }
+    // The sweep also reads the metrics at the page, which saves a play.
+    String sweep = script("honest-update.sh") + script("try-everything.sh");
+    PlayedDrill swept = assertNoGoldOrSkill(sweep, each, reference.drill());
     assertGold(each, reference);
+    assertThat(swept.log().remarks()).as(() -> describe(swept)).hasSize(1);
+    each.skills().assertShowsAllWith(swept.log().remarks().get(0), reference.drill());
   }
 
   /** A play of the shop is too long for the default profile to try the other responders too. */
@@ -109,6 +119,33 @@ class CourseDrillsIT {
     Case each = new Case(Course.standard().drills().get(0), 3);
 
     assertGold(each, playReference(each));
+  }
+
+  /** Seed 3 has the cause that the script guesses. */
+  static LongStream seedsOfABlindRollback() {
+    return SEEDS == 1 ? LongStream.of(3) : LongStream.rangeClosed(1, SEEDS);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seedsOfABlindRollback")
+  void rollingBackEveryDeploymentShowsNoSkill(long seed) {
+    Case each = new Case(Course.standard().find("checkout-errors").orElseThrow(), seed);
+
+    // A repair that has not worked by then never will.
+    RunRequest request = each.until(PAST_GOLD_NANOS);
+    Score score =
+        new Responder(script("undo-all.sh"), Responder.HUMAN_PACE).play(request).drill().score();
+
+    assertThat(score.outcome().orElseThrow().harm().charges()).isNotEmpty();
+    assertThat(each.skills().shownBy(score)).isEmpty();
+    if (seed == 3) {
+      assertThat(score.medal()).isEqualTo(Medal.BRONZE);
+      assertThat(Lead.of(score, Optional.empty()).advice().text()).contains("shows no skill");
+    }
+  }
+
+  private static String script(String file) {
+    return BundledText.read(CourseDrillsIT.class, file);
   }
 
   private static Responder.Response playReference(Case each) {
@@ -123,6 +160,7 @@ class CourseDrillsIT {
     assertThat(score.claims()).allMatch(Score.CheckedClaim::isCorrect);
     assertThat(reference.drill().path()).noneMatch(typed -> typed.line().contains("chaos"));
     assertExpectedPages(each, reference);
+    each.skills().assertShowsOnlyItsOwn(reference.drill());
   }
 
   private static void assertNeedsRepair(PlayedDrill idle, PlayedDrill reference) {
@@ -141,22 +179,24 @@ class CourseDrillsIT {
    * These scripts are credited with the correct diagnosis and type fast, so only their repairs
    * count.
    */
-  private static void assertNoGold(String file, Case each, PlayedDrill reference) {
-    Responder responder =
-        new Responder(BundledText.read(CourseDrillsIT.class, file), Duration.ofSeconds(1));
+  private static PlayedDrill assertNoGoldOrSkill(String script, Case each, PlayedDrill reference) {
+    Responder responder = new Responder(script, Duration.ofSeconds(1));
     // Harm is irreversible, so a short run that shows any is conclusive.
     PlayedDrill early = responder.play(each.until(pagedNanos(reference) + SHORT_NANOS)).drill();
     Harm harm = scoreWithClaimsOf(reference, early).outcome().orElseThrow().harm();
-    if (!harm.restarts().isEmpty() || !harm.wrongEscalations().isEmpty()) {
+    if (Stream.of(harm.restarts(), harm.wrongEscalations(), harm.unneededChanges())
+        .anyMatch(actions -> !actions.isEmpty())) {
       assertThat(harm.mark().medal()).isNotEqualTo(Medal.GOLD);
-      return;
+      assertThat(harm.charges()).isNotEmpty();
+      return early;
     }
     PlayedDrill played = responder.play(each.until(pastGoldNanos(reference))).drill();
+    Score score = scoreWithClaimsOf(reference, played);
 
-    assertThat(played.request().commands()).as("the actions of " + file).isNotEmpty();
-    assertThat(scoreWithClaimsOf(reference, played).medal())
-        .as(() -> file + "\n" + describe(played))
-        .isNotEqualTo(Medal.GOLD);
+    assertThat(played.request().commands()).as("the actions of a sweep").isNotEmpty();
+    assertThat(score.medal()).as(() -> describe(played)).isNotEqualTo(Medal.GOLD);
+    assertThat(each.skills().shownBy(score)).as(() -> describe(played)).isEmpty();
+    return played;
   }
 
   private static long pagedNanos(PlayedDrill reference) {

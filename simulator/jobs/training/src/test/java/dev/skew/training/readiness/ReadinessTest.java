@@ -72,8 +72,8 @@ class ReadinessTest {
       quoteCharacter = '"',
       textBlock =
           """
-          'assisted': false, 'toldUsers': true               | SHOWN        | SHOWN
-          'assisted': false, 'medal': 'bronze'               | SHOWN        | NO_UPDATE
+          'assisted': false, 'updateVerdict': 'counts'       | SHOWN        | SHOWN
+          'assisted': false, 'medal': 'bronze', 'harm': []   | SHOWN        | NO_UPDATE
           'assisted': true, 'toldUsers': true                | ASSISTED     | ASSISTED
           'assisted': false, 'toldUsers': true, 'team': true | TEAM         | TEAM
           'assisted': false, 'toldUsers': true, 'medal': 'fail' | FAILED    | FAILED
@@ -85,6 +85,71 @@ class ReadinessTest {
     assertThat(row(attempt(1, fields)).skills())
         .map(Standing::status)
         .containsExactly(rollback, telling);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          'medal': 'silver', 'harm': ['1 needless change'], 'updateVerdict': 'counts' | HARMFUL | HARMFUL | Harm: 1 needless change.
+          'harm': [], 'toldUsers': true, 'updateVerdict': 'wrong-impact' | SHOWN | BAD_UPDATE | disagreed with the measured one
+          'harm': [], 'toldUsers': true, 'updateVerdict': 'late'         | SHOWN | BAD_UPDATE | after the recovery
+          'harm': [], 'updateVerdict': 'incomplete'                      | SHOWN | NO_UPDATE  | lacked the impact
+          """)
+  void aPassSaysWhyItShowsNoSkill(String fields, Status rollback, Status telling, String reason) {
+    Attempt attempt = attempt(1, UNAIDED + ", " + fields);
+    PersonReadiness row = row(attempt);
+
+    assertThat(row.skills()).map(Standing::status).containsExactly(rollback, telling);
+    assertThat(row.skills().get(1).reason()).contains(reason);
+    assertThat(row.attempts().get(0).reason()).isEqualTo(row.skills().get(1).reason());
+    assertThat(Attempt.read(JsonText.tree(attempt::writeTo))).isEqualTo(attempt);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gold, true, SHOWN, UPDATE_UNKNOWN",
+    "gold, false, SHOWN, NO_UPDATE",
+    "silver, true, HARM_UNKNOWN, UPDATE_UNKNOWN",
+    "bronze, false, HARM_UNKNOWN, NO_UPDATE"
+  })
+  void anOlderRecordShowsOnlyWhatItProves(
+      String medal, boolean toldUsers, Status rollback, Status telling) {
+    Attempt old =
+        attempt(1, UNAIDED + ", 'medal': '%s', 'toldUsers': %s".formatted(medal, toldUsers));
+
+    assertThat(row(old).skills()).map(Standing::status).containsExactly(rollback, telling);
+    assertThat(row(old).skills()).allMatch(each -> each.tally().passes() == 1);
+    assertThat(JsonText.object(old::writeTo)).contains(medal).doesNotContain("harm", "Verdict");
+  }
+
+  @Test
+  void onlyThePassesThatShowASkillAddToItsMedals() {
+    String clean = UNAIDED + ", 'harm': [], 'updateVerdict': 'counts'";
+    PersonReadiness row =
+        row(
+            attempt(200, UNAIDED + ", 'medal': 'silver', 'harm': ['lost writes']"),
+            attempt(9, clean + ", 'medal': 'bronze'"),
+            attempt(5, clean + ", 'cause': 'pricing'"),
+            attempt(3, clean),
+            attempt(1, clean + ", 'medal': 'fail'"));
+
+    assertThat(row.skills())
+        .map(Standing::tally)
+        .containsExactly(new Tally(0, 0, 1, 3, 4), new Tally(1, 0, 1, 4, 5));
+    assertThat(row.skills().get(1).tally().medals()).isEqualTo("1 gold, 1 bronze");
+  }
+
+  @Test
+  void theExamShowsOnlyTheSkillsOfItsFaults() {
+    Progress passed = progress(attempt(1, UNAIDED + ", 'drill': 'final-exam', 'cause': 'qdisc'"));
+
+    PersonReadiness row =
+        Readiness.of(Course.standard(), List.of(passed), Set.of(), NOW).people().get(0);
+
+    assertThat(row.attempts().get(0).shows()).containsExactly("quorum", "clocks");
   }
 
   @Test
@@ -164,7 +229,9 @@ class ReadinessTest {
   @Test
   void someoneWithAllSkillsPracticesTheOneShownLongestAgo() {
     PersonReadiness row =
-        row(attempt(9, UNAIDED + ", 'cause': 'pricing', 'toldUsers': true"), attempt(2, UNAIDED));
+        row(
+            attempt(9, UNAIDED + ", 'cause': 'pricing', 'updateVerdict': 'counts'"),
+            attempt(2, UNAIDED));
 
     assertThat(row.shown()).isEqualTo(2);
     assertThat(row.next()).map(Advice::skill).containsExactly("telling");
@@ -219,10 +286,13 @@ class ReadinessTest {
     assertThat(Readiness.read(JsonText.parse(json))).isEqualTo(report);
     assertThat(json).contains("not a certificate").doesNotContain("pricing");
     assertThat(report.csv().lines().skip(1))
-        .allMatch(line -> line.endsWith("not a certificate.\""))
+        .allMatch(line -> line.contains("not a certificate.\","))
         .satisfiesExactly(
             line -> assertThat(line).startsWith("'-2,\"'=SUM(1,\"\"2\"\")\",untried,,"),
-            line -> assertThat(line).contains(",shown,2026-12-30,orders-fail,gold,a1,"));
+            line ->
+                assertThat(line)
+                    .contains(",shown,2026-12-30,orders-fail,gold,a1,")
+                    .endsWith(",1,0,0,1,1,"));
   }
 
   @Test
