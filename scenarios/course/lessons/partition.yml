@@ -2,7 +2,7 @@ lesson: partition
 title: Find a partition with the host's tools
 summary: Cut a member off in three ways, and tell a firewall, a qdisc and a switch apart.
 system: three-members.yaml
-drill: no-leader
+drill: two-leaders
 
 steps:
   - title: Close a port

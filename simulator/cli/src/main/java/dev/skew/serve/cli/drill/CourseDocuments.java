@@ -13,6 +13,7 @@ import dev.skew.runs.document.Text;
 import dev.skew.runs.document.Tone;
 import dev.skew.runs.result.DisplayText;
 import dev.skew.training.course.Level;
+import dev.skew.training.lesson.Outline;
 import dev.skew.training.live.Training.Debrief;
 import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Briefing;
@@ -44,24 +45,52 @@ record CourseDocuments(Syllabus course) {
         ScoreDocument.comparison(debrief.path(), debrief.reference()));
   }
 
-  /** The drills of each level, with the trainee's best results. */
-  Document progress(Progress progress) {
+  /** The path of lessons and their drills, and the other drills by level, with the best results. */
+  Document progress(Progress progress, CourseCommands commands) {
     List<Block> blocks = new ArrayList<>();
+    if (!course.lessons().isEmpty()) {
+      blocks.add(Section.of("Path", path(progress)));
+    }
     course.levels().forEach(level -> blocks.add(level(level, progress)));
-    blocks.add(next(progress));
+    blocks.add(next(progress, commands));
     return new Document("Progress of " + progress.trainee(), new Opening(), blocks);
   }
 
-  /** How many drills the trainee has passed, and which comes next. */
-  Block next(Progress progress) {
-    String line =
-        "%s has passed %d of %d drills. Next: %s"
+  /** Each lesson beside its drill. */
+  Table path(Progress progress) {
+    return Table.of(
+            List.of("LESSON", "TITLE", "DRILL", "RESULT"),
+            course.lessons(),
+            lesson ->
+                Table.Row.of(
+                    Text.of((progress.hasFinished(lesson) ? "[x] " : "[ ] ") + lesson.name()),
+                    Text.of(lesson.title()),
+                    Text.of(lesson.drill()),
+                    result(lesson.drill(), progress)))
+        .unwrapped();
+  }
+
+  /** How far the trainee has come, and the command for the next step. */
+  Block next(Progress progress, CourseCommands commands) {
+    List<Outline> lessons = course.lessons();
+    String finished =
+        lessons.isEmpty()
+            ? ""
+            : " and finished %d of %d lessons"
+                .formatted(lessons.stream().filter(progress::hasFinished).count(), lessons.size());
+    String summary =
+        "%s has passed %d of %d drills%s."
             .formatted(
                 progress.trainee(),
                 passed(progress, course.drills()),
                 course.drills().size(),
-                progress.next(course));
-    return Items.of(Items.Style.LINES, List.of(line));
+                finished);
+    String command =
+        progress
+            .dueLesson(course)
+            .map(lesson -> commands.learn(lesson.name()))
+            .orElseGet(() -> commands.train(progress.next(course)));
+    return Items.of(Items.Style.LINES, List.of(summary, "Next: " + command));
   }
 
   Document overview(List<Progress> trainees) {
@@ -75,17 +104,21 @@ record CourseDocuments(Syllabus course) {
             "HELPED counts the drills passed only in a team or assisted, which GOLD leaves out. For skills, use --readiness."));
   }
 
+  /** The drills of a level that no lesson leads to. */
   private Section level(Level level, Progress progress) {
+    List<String> paired = course.lessons().stream().map(Outline::drill).toList();
+    List<Briefing> drills =
+        course.drills(level).stream().filter(each -> !paired.contains(each.name())).toList();
     return Section.of(
         "Level %d: %s".formatted(level.number(), level.title()),
-        Table.of(List.of(), course.drills(level), drill -> drillRow(drill, progress)).unwrapped());
+        Table.of(List.of(), drills, drill -> drillRow(drill, progress)).unwrapped());
   }
 
   private Table.Row drillRow(Briefing drill, Progress progress) {
     return Table.Row.of(
         padded(drill, Briefing::name),
         padded(drill, Briefing::title),
-        progress.of(drill.name()).map(CourseDocuments::result).orElse(Text.EMPTY));
+        result(drill.name(), progress));
   }
 
   /** As wide as the longest in the course, so that the tables of all levels line up. */
@@ -93,6 +126,10 @@ record CourseDocuments(Syllabus course) {
     int width = course.drills().stream().map(column).mapToInt(String::length).max().orElseThrow();
     String cell = column.apply(drill);
     return Text.of(cell + " ".repeat(width - cell.length()));
+  }
+
+  private static Text result(String drill, Progress progress) {
+    return progress.of(drill).map(CourseDocuments::result).orElse(Text.EMPTY);
   }
 
   private static Text result(Progress.Result result) {

@@ -4,7 +4,6 @@ import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.kernel.text.Paint;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.runs.input.BadInputException;
-import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.help.Example;
@@ -33,7 +32,7 @@ import picocli.CommandLine.Parameters;
       "Take a guided on-call lesson, without a time limit or a score.",
       "",
       "A lesson is a few short steps on a simulated system, in this terminal. It needs no"
-          + " server. Exits with 0 if you finish it. After the lessons, continue with skew "
+          + " server. Exits with 0 if you finish it. Then practice it in its drill, with skew "
           + "train. See docs/training/lessons.md."
     })
 @Example(purpose = "Take your next lesson", line = "skew learn")
@@ -43,7 +42,7 @@ public final class LearnCommand extends CliCommand {
   @Parameters(
       paramLabel = "LESSON",
       arity = "0..1",
-      description = "A lesson from --list (default: the first one that you have not finished).")
+      description = "A lesson from --list (default: your next one).")
   private @Nullable String name;
 
   @Option(
@@ -52,7 +51,7 @@ public final class LearnCommand extends CliCommand {
       description = "Your team's course directory (default: the built-in course).")
   private @Nullable Path directory;
 
-  @Option(names = "--list", description = "List the lessons with your progress.")
+  @Option(names = "--list", description = "List the lessons and their drills, with your progress.")
   private boolean showsList;
 
   @Mixin private ServerOption server = new ServerOption();
@@ -83,13 +82,6 @@ public final class LearnCommand extends CliCommand {
                   ? "The lesson is not finished. The server keeps your place."
                   : "The lesson is not finished, and starts from its first step next time.");
       return ExitCode.FAILED;
-    }
-    if (!chosen.get().drill().isEmpty()) {
-      console.println(
-          "Practice it in a drill: "
-              + trainCommand()
-              + " "
-              + DisplayText.quoted(chosen.get().drill()));
     }
     printNext(course, training.progress(progress.trainee()));
     return ExitCode.MET;
@@ -134,36 +126,13 @@ public final class LearnCommand extends CliCommand {
   }
 
   private void list(Syllabus course, Progress progress) {
-    int width =
-        course.lessons().stream().mapToInt(each -> each.name().length()).max().orElseThrow();
-    for (Outline each : course.lessons()) {
-      String padded = each.name() + " ".repeat(width - each.name().length());
-      console.printf(
-          "%s %s  %s%n",
-          progress.hasFinished(each) ? "[x]" : "[ ]",
-          padded,
-          ControlCharacters.toSpaces(each.title()));
-    }
+    console.print(new CourseDocuments(course).path(progress));
     console.println();
     printNext(course, progress);
   }
 
   private void printNext(Syllabus course, Progress progress) {
-    console.printf(
-        "%s has finished %d of %d lessons. Next: %s%n",
-        progress.trainee(),
-        course.lessons().stream().filter(progress::hasFinished).count(),
-        course.lessons().size(),
-        progress
-            .nextLesson(course)
-            .map(Outline::name)
-            .orElse("the drills, with " + trainCommand()));
-  }
-
-  private String trainCommand() {
-    return services.program()
-        + " train"
-        + (directory == null ? "" : " " + DisplayText.quoted(directory.toString()))
-        + server.argument();
+    CourseCommands commands = new CourseCommands(services.program(), directory, server.argument());
+    console.print(new CourseDocuments(course).next(progress, commands));
   }
 }

@@ -71,13 +71,13 @@ public final class TrainCommand extends CliCommand {
       hideParamSyntax = true,
       arity = "0..2",
       description =
-          "Your team's course directory, drill file or scenario (default: the project in the working directory, or else the built-in course), and a drill from --list (default: the first one without a medal).")
+          "Your team's course directory, drill file or scenario (default: the project in the working directory, or else the built-in course), and a drill from --list (default: your next one).")
   private List<String> arguments = List.of();
 
   @Option(names = "--surprise", description = "Play a random drill without its briefing.")
   private boolean isSurprise;
 
-  @Option(names = "--list", description = "List the drills with your best results.")
+  @Option(names = "--list", description = "List the lessons and drills, with your best results.")
   private boolean showsList;
 
   @Option(names = "--overview", description = "Summarize the progress of all trainees.")
@@ -155,15 +155,12 @@ public final class TrainCommand extends CliCommand {
       return ExitCode.MET;
     }
     String traineeName = trainee.name(training);
+    CourseCommands commands = new CourseCommands(services.program(), source, server.argument());
     if (showsList) {
-      console.print(documents.progress(training.progress(traineeName)));
+      console.print(documents.progress(training.progress(traineeName), commands));
       return ExitCode.MET;
     }
-    String command =
-        services.program()
-            + " train"
-            + (source == null ? "" : " " + DisplayText.quoted(source.toString()))
-            + server.argument();
+    String command = commands.train();
     AttemptRequest request =
         select(
             new AttemptRequest(traineeName, name, isSurprise, seed), documents.course(), command);
@@ -176,7 +173,7 @@ public final class TrainCommand extends CliCommand {
                   each,
                   Optional.of(Lead.NextDrill.of(documents.course(), progress)),
                   "%s %s --seed %d".formatted(command, each.drill().name(), each.seed()));
-          console.print(documents.next(progress));
+          console.print(documents.next(progress, commands));
         });
     return exitCode(debrief);
   }

@@ -67,7 +67,8 @@ class LearnCommandIT {
     assertThat(played.exitCode()).isZero();
     assertThat(learn().out()).contains("[x] small");
     assertThat(Terminal.real().type("learn", "--list", "--progress", progress).out())
-        .contains("finished 0 of 14 lessons. Next: first-page");
+        .containsPattern("first-page .* checkout-errors")
+        .contains("finished 0 of 14 lessons.", " learn first-page");
     assertThat(
             Terminal.real()
                 .type("train", course.root().toString(), "--overview", "--progress", progress)

@@ -117,9 +117,29 @@ public record Progress(
     return lessons.stream().anyMatch(each -> each.lesson().equals(lesson.name()));
   }
 
-  /** The first lesson that the trainee has not finished. */
+  /**
+   * The lesson to take for someone who asks for one: the next on the path, or else a skipped one.
+   */
   public Optional<Outline> nextLesson(Syllabus course) {
-    return course.lessons().stream().filter(each -> !hasFinished(each)).findFirst();
+    List<Outline> open = course.lessons().stream().filter(each -> !hasFinished(each)).toList();
+    Set<String> passed = passed();
+    return open.stream()
+        .filter(each -> !passed.contains(each.drill()))
+        .findFirst()
+        .or(() -> open.stream().findFirst());
+  }
+
+  /**
+   * The next step on the path, if it is a lesson; otherwise that step is the {@link #next} drill. A
+   * trainee who has passed the drill of a lesson may skip the lesson.
+   */
+  public Optional<Outline> dueLesson(Syllabus course) {
+    Set<String> passed = passed();
+    return course.lessons().stream()
+        .filter(each -> !passed.contains(each.drill()))
+        .filter(each -> !hasFinished(each) || course.names().contains(each.drill()))
+        .findFirst()
+        .filter(each -> !hasFinished(each));
   }
 
   /** The part that belongs to the course of this name. */
@@ -202,12 +222,15 @@ public record Progress(
         .collect(Collectors.toSet());
   }
 
-  /** The first drill without a medal or, once the course is complete, the weakest result. */
+  /**
+   * The first drill on the path without a medal or, once the course is complete, the weakest
+   * result.
+   */
   public String next(Syllabus course) {
     Set<String> passed = passed();
     Comparator<String> byBestAttempt =
         Comparator.comparing(drill -> of(drill).orElseThrow().best(), Attempt.BEST_FIRST);
-    return course.names().stream()
+    return course.path().stream()
         .filter(name -> !passed.contains(name))
         .findFirst()
         .orElseGet(() -> course.names().stream().max(byBestAttempt).orElseThrow());
@@ -225,6 +248,7 @@ public record Progress(
     json.put("passed", course.names().stream().filter(passed()::contains).count());
     json.put("gameDays", gameDays());
     json.put("next", next(course)).putObjects("results", results, Progress::write);
+    json.putIfPresent("dueLesson", dueLesson(course).map(Outline::name));
     json.putObjects("lessons", lessons, (out, each) -> each.writeTo(out));
   }
 

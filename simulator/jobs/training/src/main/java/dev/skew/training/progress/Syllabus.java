@@ -46,6 +46,16 @@ public record Syllabus(String name, String title, List<Briefing> drills, List<Ou
     return drills.stream().map(Briefing::name).toList();
   }
 
+  /**
+   * The names of the drills along the path: those of the lessons, in their order, and then the
+   * rest.
+   */
+  public List<String> path() {
+    List<String> names = names();
+    Stream<String> paired = lessons.stream().map(Outline::drill).filter(names::contains);
+    return Stream.concat(paired, names.stream()).distinct().toList();
+  }
+
   /** The levels that have drills. */
   public List<Level> levels() {
     return Stream.of(Level.values()).filter(level -> !drills(level).isEmpty()).toList();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.skew.kernel.text.JsonText;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.training.course.Course;
-import dev.skew.training.course.CourseDrill;
 import dev.skew.world.fault.nemesis.PlannedEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -142,13 +141,15 @@ class ProgressFileTest {
   @Test
   void aCompletedCourseContinuesWithTheWeakestResult() {
     Course course = Course.standard();
-    CourseDrill last = course.drills().get(course.drills().size() - 1);
+    Syllabus syllabus = Syllabus.of(course);
+    String weakest = "member-down";
     Progress progress = Progress.none("ada");
-    for (CourseDrill drill : course.drills()) {
-      assertThat(progress.next(Syllabus.of(course))).isEqualTo(drill.name());
-      progress = progress.with(attempt(drill.name(), drill.equals(last) ? "bronze" : "gold", 1.0));
+    for (String drill : syllabus.path()) {
+      assertThat(progress.next(syllabus)).isEqualTo(drill);
+      progress = progress.with(attempt(drill, drill.equals(weakest) ? "bronze" : "gold", 1.0));
     }
 
-    assertThat(progress.next(Syllabus.of(course))).isEqualTo(last.name());
+    assertThat(progress.passed()).hasSameSizeAs(course.drills());
+    assertThat(progress.next(syllabus)).isEqualTo(weakest);
   }
 }
