@@ -26,6 +26,14 @@ export function countsAs(report: Readiness, entry: Entry): string {
   return entry.shows.length === 0 ? words : `${words}: ${entry.shows.join(", ")}`;
 }
 
+/** The page of the stored debrief or, for an older result, that of its sandbox while it exists. */
+export function debriefPath({ attempt, hasDebrief, sandbox }: Entry): string | undefined {
+  if (hasDebrief) {
+    return `/debrief?${new URLSearchParams({ trainee: attempt.trainee, attempt: attempt.id })}`;
+  }
+  return sandbox && `/sandboxes/${sandbox}/drill`;
+}
+
 /** The content of a cell, which opens an attempt. */
 export function AttemptButton({ attempt, children }: { attempt: Attempt; children: ReactNode }) {
   const [isOpen, setOpen] = useState(false);
@@ -60,6 +68,7 @@ export function AttemptButton({ attempt, children }: { attempt: Attempt; childre
 function Details({ attempt, onClose }: { attempt: Attempt; onClose: () => void }) {
   const { data, error, refetch } = useReadiness(attempt.trainee);
   const entry = data?.people[0]?.attempts.find((each) => each.attempt.id === attempt.id);
+  const debrief = entry && debriefPath(entry);
   return (
     <>
       <dl className={styles.facts}>
@@ -84,15 +93,13 @@ function Details({ attempt, onClose }: { attempt: Attempt; onClose: () => void }
         )}
       </dl>
       {error && <ErrorMessage problem={error} retry={refetch} />}
-      {entry && entry.sandbox === undefined && (
-        <p>The debrief is gone, because its sandbox was deleted. The result is kept.</p>
-      )}
+      {entry && debrief === undefined && <p>No debrief was stored with this result.</p>}
       <Group justify="end" gap="sm" mt="md">
         <Button size="xs" variant="default" onClick={onClose}>
           Close
         </Button>
-        {entry?.sandbox !== undefined && (
-          <Button component={Link} href={`/sandboxes/${entry.sandbox}/drill`} size="xs">
+        {debrief !== undefined && (
+          <Button component={Link} href={debrief} size="xs">
             Open debrief
           </Button>
         )}

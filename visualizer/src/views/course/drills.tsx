@@ -2,27 +2,19 @@ import { Button } from "@mantine/core";
 import { useDebouncedValue } from "@mantine/hooks";
 import { useState } from "react";
 import { Link, useSearchParams } from "wouter";
-import type { ApiRequest, Schema } from "../../api/client";
+import type { Schema } from "../../api/client";
 import { plural } from "../../base/plural";
+import { useUnfinishedAttempt } from "../../state/attempt";
 import { useProgress } from "../../state/course";
 import { useMe } from "../../state/me";
 import { useMyName } from "../../state/my-name";
-import { Confirmation } from "../../widgets/confirmation";
+import { StartButton } from "../../widgets/attempt-button";
 import { HostButton } from "../../widgets/host-button";
 import { MyName } from "../../widgets/my-name";
 import { Panel } from "../../widgets/panel";
 import { Paragraphs } from "../../widgets/paragraphs";
 import { BestResult } from "./best-result";
-import {
-  type Level,
-  passedIn,
-  type Progress,
-  resultOf,
-  useAbandonCheck,
-  useAttempt,
-  useUnfinishedAttempt,
-  withHelp,
-} from "./course";
+import { type Level, passedIn, type Progress, resultOf, withHelp } from "./course";
 import styles from "./course.module.css";
 import { Lessons } from "./lessons";
 
@@ -138,49 +130,5 @@ function Briefing(props: { drill: Schema<"Briefing">; who: { trainee?: string } 
         </HostButton>
       )}
     </Panel>
-  );
-}
-
-function StartButton(props: {
-  request: ApiRequest<"/api/course/attempts">;
-  isPrimary?: boolean;
-  children: string;
-}) {
-  const attempt = useAttempt();
-  const check = useAbandonCheck();
-  const error = check.error ?? attempt.error;
-  const start = () => {
-    attempt.mutate(props.request);
-  };
-  return (
-    <>
-      <Button
-        size="xs"
-        variant={props.isPrimary ? "filled" : "default"}
-        loading={check.isPending || attempt.isPending}
-        onClick={() => {
-          check.mutate(undefined, {
-            onSuccess: (wouldAbandon) => {
-              if (!wouldAbandon) {
-                start();
-              }
-            },
-          });
-        }}
-      >
-        {props.children}
-      </Button>
-      {error && <span role="alert"> {error.message}</span>}
-      {check.data && (
-        <Confirmation
-          title="Abandon your unfinished drill?"
-          action="Abandon and start"
-          onConfirm={start}
-          onClose={check.reset}
-        >
-          You play one drill at a time. The unfinished one will be recorded as failed.
-        </Confirmation>
-      )}
-    </>
   );
 }

@@ -9,7 +9,14 @@ import { type Readiness, useReadiness } from "../../state/readiness";
 import { Empty } from "../../widgets/empty";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
-import { AttemptButton, countsAs, statusOf, useDrillTitle } from "./attempt-details";
+import {
+  AttemptButton,
+  countsAs,
+  debriefPath,
+  type Entry,
+  statusOf,
+  useDrillTitle,
+} from "./attempt-details";
 import { AttemptResult } from "./best-result";
 import styles from "./course.module.css";
 
@@ -190,11 +197,7 @@ function Attempts({ report, person }: { report: Readiness; person: Person }) {
                 </td>
                 <td>{countsAs(report, entry)}</td>
                 <td>
-                  {entry.sandbox === undefined ? (
-                    <span className="dim">deleted with its sandbox</span>
-                  ) : (
-                    <Link href={`/sandboxes/${entry.sandbox}/drill`}>Open debrief</Link>
-                  )}
+                  <DebriefLink entry={entry} />
                 </td>
               </tr>
             ))}
@@ -203,4 +206,9 @@ function Attempts({ report, person }: { report: Readiness; person: Person }) {
       </Panel>
     )
   );
+}
+
+function DebriefLink({ entry }: { entry: Entry }) {
+  const path = debriefPath(entry);
+  return path ? <Link href={path}>Open debrief</Link> : <span className="dim">not stored</span>;
 }
