@@ -136,7 +136,7 @@ nginxTest(
     );
     await page.getByRole("list", { name: "Reference responder" }).getByText("claim").waitFor();
     await screenshot(page, "hosting-score");
-    await click(page, "Open debrief");
+    await click(page, "Open full report");
     await click(page, "Close");
     expect(refused).toEqual([]);
 

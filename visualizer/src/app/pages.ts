@@ -7,6 +7,8 @@ export interface Page {
   readonly title: string;
   /** By default, the page is for trainers and admins. */
   readonly isFor?: (me: Me) => boolean;
+  /** Whether only links lead to it, and the navigation does not. */
+  readonly isUnlisted?: boolean;
   readonly component: LazyExoticComponent<ComponentType>;
 }
 
@@ -31,6 +33,13 @@ const JOBS: readonly Job[] = [
         title: "Course",
         isFor: () => true,
         component: lazy(() => import("../views/course/course-view")),
+      },
+      {
+        path: "/debrief",
+        title: "Debrief",
+        isFor: () => true,
+        isUnlisted: true,
+        component: lazy(() => import("../views/debrief/debrief-view")),
       },
       {
         path: "/team",
@@ -97,6 +106,6 @@ export function mayOpen(me: Me, page: Page): boolean {
 export function jobsFor(me: Me): Job[] {
   return JOBS.map((job) => ({
     ...job,
-    pages: job.pages.filter((page) => mayOpen(me, page)),
+    pages: job.pages.filter((page) => mayOpen(me, page) && !page.isUnlisted),
   })).filter(({ pages }) => pages.length > 0);
 }

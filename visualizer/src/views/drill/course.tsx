@@ -1,9 +1,6 @@
 import { Button } from "@mantine/core";
 import { useState } from "react";
-import { Link } from "wouter";
-import { callApi, type Schema } from "../../api/client";
-import { stopwatch } from "../../base/time";
-import { useOnce } from "../../state/queries";
+import type { Schema } from "../../api/client";
 import { useSandbox } from "../../state/sandbox";
 import { Confirmation } from "../../widgets/confirmation";
 import { Paragraphs } from "../../widgets/paragraphs";
@@ -69,56 +66,5 @@ export function Briefing(props: { drill: Drill; isOver: boolean; run: (line: str
         </Confirmation>
       )}
     </section>
-  );
-}
-
-/** The cause of a finished drill and the commands typed. */
-export function Debrief(props: { drill: Drill }) {
-  const { name, title, seed, debrief = [], path = [] } = props.drill;
-  const { isHosted } = useSandbox();
-  const reference = useOnce(
-    ["reference"],
-    (details) => callApi("/api/sandboxes/{id}/drill/reference", details),
-    name !== undefined,
-  );
-  return (
-    <section className={styles.prose}>
-      <h2>What happened: {title}</h2>
-      <Paragraphs text={debrief.join("\n")} />
-      <div className={styles.paths}>
-        <CommandList title={isHosted ? "The team's commands" : "Your commands"} lines={path} />
-        {reference.data && reference.data.path.length > 0 && (
-          <CommandList title="Reference responder" lines={reference.data.path} />
-        )}
-        {name !== undefined && !reference.data && (
-          <p className="dim">{reference.error?.message ?? "Running the reference responder…"}</p>
-        )}
-      </div>
-      <p className="dim">Seed {seed}</p>
-      {name !== undefined && (
-        <p>
-          <Button component={Link} href="/course" size="xs">
-            Back to the course
-          </Button>
-        </p>
-      )}
-    </section>
-  );
-}
-
-function CommandList(props: { title: string; lines: readonly Schema<"TypedLine">[] }) {
-  return (
-    <div>
-      <h3>{props.title}</h3>
-      {props.lines.length === 0 && <p className="dim">None.</p>}
-      <ol className={styles.actionList} aria-label={props.title}>
-        {props.lines.map(({ at, line }, i) => (
-          <li key={i}>
-            <time className="dim">{stopwatch(at, 0)}</time>
-            <code>{line}</code>
-          </li>
-        ))}
-      </ol>
-    </div>
   );
 }

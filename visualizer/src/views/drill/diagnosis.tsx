@@ -6,9 +6,10 @@ import { usePost } from "../../state/mutations";
 import { useClock } from "../../state/sandbox";
 import { ErrorMessage } from "../../widgets/error-message";
 import { ResponderName } from "../../widgets/my-name";
+import { Entries } from "../../widgets/entries";
+import { StatusUpdates } from "../../widgets/status-updates";
 import styles from "./diagnosis.module.css";
 import { useDrillState } from "./drill-state";
-import { Entries } from "./entries";
 import {
   type Choices,
   classesOf,
@@ -17,7 +18,7 @@ import {
   membersOf,
   useChoices,
 } from "./fault-classes";
-import { StatusUpdateForm, StatusUpdates } from "./status-update";
+import { StatusUpdateForm } from "./status-update";
 
 type DrillState = ApiResponse<"/api/sandboxes/{id}/drill">;
 interface Who {

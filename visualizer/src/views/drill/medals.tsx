@@ -1,40 +1,46 @@
 import { keepPreviousData, useQuery } from "@tanstack/react-query";
+import { Link } from "wouter";
 import { callApi, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
-import { stopwatch } from "../../base/time";
+import { useMe } from "../../state/me";
+import { useOnce } from "../../state/queries";
 import { useClock, useSandbox } from "../../state/sandbox";
-import { Medal } from "../../widgets/medal";
+import { Communication } from "../../widgets/debrief/communication";
+import { Debrief } from "../../widgets/debrief/debrief";
+import { NextDrill } from "../../widgets/debrief/next-drill";
+import { Outcome, Remaining } from "../../widgets/debrief/outcome";
 import { ErrorMessage } from "../../widgets/error-message";
-import { Debrief } from "./course";
-import styles from "./drill.module.css";
-import { Entries } from "./entries";
-import { Outcome } from "./outcome";
+import { diagramView } from "../../widgets/write-diagram/address";
+import { useDrillState } from "./drill-state";
 import { Postmortem } from "./postmortem";
 import { Report } from "./report";
-import { useDrillState } from "./drill-state";
+
+type Score = Schema<"Score">;
 
 /** Each score replays the whole run, so its cost grows with the run. */
 const SCORE_MILLIS = 60_000;
 const FIRST_SCORES_MILLIS = 10_000;
 
-/** The current score: injected faults, diagnoses and medals. */
-export function Medals() {
-  const { id, details, isDrill } = useSandbox();
+function useScore() {
+  const { id, details } = useSandbox();
   const { state } = useClock();
   const { data: drill } = useDrillState();
-  const isOver = state === "over";
-  const {
-    data: score,
-    error,
-    refetch,
-  } = useQuery<Schema<"Score">, Problem>({
-    queryKey: ["score", id, isOver, drill?.claims.length, drill?.statusUpdates?.length],
+  const said = [drill?.claims, drill?.refusedClaims, drill?.statusUpdates];
+  return useQuery<Score, Problem>({
+    queryKey: ["score", id, state === "over", ...said.map((each) => each?.length)],
     enabled: drill !== undefined,
     placeholderData: keepPreviousData,
     queryFn: ({ signal }) => callApi("/api/sandboxes/{id}/drill/score", { ...details, signal }),
     refetchInterval: ({ state: { data } }) =>
       state === "running" && (data?.faults.length === 0 ? FIRST_SCORES_MILLIS : SCORE_MILLIS),
   });
+}
+
+/** The score of the sandbox so far, and its debrief once it has ended. */
+export function Medals() {
+  const { isDrill } = useSandbox();
+  const { data: score, error, refetch, isPlaceholderData } = useScore();
+  const isOver = useClock().state === "over" && !isPlaceholderData;
   if (!score) {
     return error ? (
       <ErrorMessage problem={error} retry={refetch} />
@@ -51,71 +57,65 @@ export function Medals() {
       <section>
         <h2>Impact</h2>
         <Outcome score={score} isOver={isOver} />
-        <Report />
+        <Remaining score={score} />
+        <Communication score={score} />
+        <Tools score={score} />
         {isOver && <Postmortem />}
       </section>
     );
   }
+  return <LiveDebrief score={score} isOver={isOver} />;
+}
+
+function LiveDebrief({ score, isOver }: { score: Score; isOver: boolean }) {
+  const { isHosted, isTrainer } = useSandbox();
+  const account = useMe()?.name ?? "";
+  const course = useDrillState().data?.course;
+  const isInCourse = isOver && course?.name !== undefined;
+  const reference = useOnce(
+    ["reference"],
+    (details) => callApi("/api/sandboxes/{id}/drill/reference", details),
+    isInCourse,
+  );
+  // A game day and practice have no single trainee.
+  const player = isTrainer ? "" : account;
   return (
-    <section>
-      <h2>
-        {isOver ? "Final score" : "Score so far"}: <Medal medal={score.medal} />
-        {score.assisted && " (assisted)"}
-      </h2>
-      <Outcome score={score} isOver={isOver} />
-      {score.faults.map((fault) => (
-        <div key={fault.entry} className={styles.fault}>
-          <p>
-            <b>{fault.class}</b> on {fault.nodes?.length ? fault.nodes.join(", ") : "all nodes"}{" "}
-            since {stopwatch(fault.began ?? 0, 0)}
-          </p>
-          <Mark what="detection" mark={fault.detection} />
-          <Mark what="resolution" mark={fault.resolution} />
-        </div>
-      ))}
-      <Mark what="diagnosis" mark={score.calm} />
-      <Mark what="data loss" mark={score.dataLoss} />
-      <Mark what="harm" mark={score.harm} />
-      <p className="dim">The lowest of these medals is the result. Bronze is a pass.</p>
-      <Diagnoses score={score} refused={drill?.refusedClaims ?? []} />
-      <Report />
+    <Debrief
+      of={{
+        score,
+        title: course?.title,
+        explanation: course?.debrief,
+        path: course?.path,
+        reference: reference.data?.path,
+      }}
+      isOver={isOver}
+      isTeam={isHosted}
+      next={isInCourse && <NextDrill trainee={course.trainee || player} />}
+      referenceNote={
+        isInCourse ? (reference.error?.message ?? "Running the reference responder…") : undefined
+      }
+      tools={<Tools score={score} />}
+    >
       {isOver && <Postmortem />}
-      {drill?.course?.debrief && <Debrief drill={drill.course} />}
-    </section>
+    </Debrief>
   );
 }
 
-function Diagnoses(props: { score: Schema<"Score">; refused: readonly Schema<"RefusedClaim">[] }) {
-  const entries = [
-    ...props.score.claims.map(({ at = 0, claim, right, explanation }) => ({
-      at,
-      text: (
-        <>
-          {claim} <b>{right ? "correct" : "incorrect"}</b>{" "}
-          <span className="dim">{explanation}</span>
-        </>
-      ),
-    })),
-    ...props.refused.map(({ at, claim, reason }) => ({
-      at,
-      text: (
-        <>
-          {claim} <b>refused</b> <span className="dim">{reason}</span>
-        </>
-      ),
-    })),
-  ].sort((a, b) => a.at - b.at);
-  return entries.length > 0 && <Entries label="Diagnoses" of={entries} />;
-}
-
-function Mark(props: { what: string; mark: Schema<"Mark"> | undefined }) {
+/** An older score leaves out the losses that do not count, so the link is always there. */
+function Tools({ score }: { score: Score }) {
+  const { id } = useSandbox();
+  const hasLoss = (score.lostWrites?.total ?? score.dataLoss?.value ?? 0) > 0;
   return (
-    props.mark && (
-      <p className={styles.mark}>
-        <span>{props.what}</span>
-        <Medal medal={props.mark.medal} />
-        <span className="dim">{props.mark.evidence}</span>
-      </p>
-    )
+    <>
+      {score.dataLoss && (
+        <p>
+          <Link href={`/sandboxes/${id}/${diagramView(hasLoss ? "lost" : undefined)}`}>
+            {hasLoss ? "Follow a lost write" : "Follow a write"}
+          </Link>{" "}
+          <span className="dim">from its client to each replica and back</span>
+        </p>
+      )}
+      <Report />
+    </>
   );
 }

@@ -8,7 +8,7 @@ import { styleNonce } from "../../base/style-nonce";
 import { useSandbox } from "../../state/sandbox";
 import styles from "./drill.module.css";
 
-/** A button that opens the debrief report. */
+/** A button that opens the full report of a drill. */
 export function Report() {
   const { details } = useSandbox();
   const report = useMutation<string, Problem>({
@@ -18,17 +18,18 @@ export function Report() {
     <p>
       <Button
         size="xs"
+        variant="default"
         loading={report.isPending}
         onClick={() => {
           report.mutate();
         }}
       >
-        Open debrief
+        Open full report
       </Button>{" "}
       <span className="dim" aria-live="polite">
         {report.isPending
           ? "Replaying the drill, and again without each action. This can take a minute."
-          : "timeline and impact of each action"}
+          : "with the earliest signals and the impact of each action"}
       </span>
       {report.error && <span role="alert"> {report.error.message}</span>}
       {report.data !== undefined && <ReportDialog page={report.data} close={report.reset} />}
@@ -43,7 +44,7 @@ function ReportDialog(props: { page: string; close: () => void }) {
     dialog.current?.showModal();
   }, []);
   return (
-    <dialog ref={dialog} className={styles.report} aria-label="Debrief" onClose={props.close}>
+    <dialog ref={dialog} className={styles.report} aria-label="Full report" onClose={props.close}>
       <header>
         <Button
           size="xs"
@@ -64,7 +65,7 @@ function ReportDialog(props: { page: string; close: () => void }) {
           Close
         </Button>
       </header>
-      <iframe title="Debrief" sandbox="" srcDoc={embedded(props.page)} />
+      <iframe title="Full report" sandbox="" srcDoc={embedded(props.page)} />
     </dialog>
   );
 }

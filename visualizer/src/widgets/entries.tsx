@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
-import { stopwatch } from "../../base/time";
-import styles from "./diagnosis.module.css";
+import { stopwatch } from "../base/time";
+import styles from "./entries.module.css";
 
 /** A list of what responders said, each with its time. */
 export function Entries(props: { label: string; of: readonly { at: number; text: ReactNode }[] }) {
