@@ -51,6 +51,9 @@ timeline:
     expect:
       - { measure: write-availability, workload: config, comparator: at-most, value: 95%, end: 75s }
       - { measure: acknowledged-writes-lost, workload: config, comparator: equal, value: 0 }
+  - after: partition
+    delay: 90s
+    text: The partition heals
   - id: skew
     at: 2m
     role: fault

@@ -1,42 +1,87 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import type { ApiResponse, Schema } from "../src/api/client";
+import type { Schema } from "../src/api/client";
 import { a11yViolations, waitForView, screenshot, soakTest, test } from "./browser";
 import { callApi, type CreatedSandbox, sandboxAt, SERVER } from "./server";
 
 const HOSTED = { hosted: true, state: "paused", speed: 1 };
+const JARGON = /emerged|scripted|recorded|Take over|has ended/;
 
-test("the home page shows four jobs and the sandboxes, and links to all scenarios", async ({
+test("the home page has a picture, one main action, four jobs and the sandboxes", async ({
   open,
 }) => {
   const { id } = await sandboxAt("message-loss", 0);
-  const { scenarios } = await callApi<ApiResponse<"/api/scenarios">>("/api/scenarios");
   const page = await open("/");
   await page.locator(`a[href*="${id}"]`).waitFor();
+  const jobs = page.getByRole("navigation", { name: "Jobs" }).getByRole("link");
 
   expect(await page.locator("main h2").allInnerTexts()).toEqual([
-    "Validate alerts",
     "Train on-call engineers",
+    "Validate alerts",
     "Replay an incident",
     "Control over HTTP",
     "Sandboxes",
   ]);
-  const lesson = page.getByRole("region", { name: "Next lesson" }).getByRole("link");
-  expect(await lesson.getAttribute("href")).toMatch(/course\?lesson=\w/);
-
-  await page.getByRole("link", { name: `Browse all ${scenarios.length} scenarios` }).click();
-  await page.getByLabel("Search scenarios").waitFor();
-  expect(await page.getByRole("button", { name: /^Start / }).count()).toBe(scenarios.length);
+  await page.getByRole("img", { name: /A partition cuts off one etcd server/ }).waitFor();
+  await expect.poll(() => jobs.first().getAttribute("href")).toMatch(/course\?lesson=\w/);
+  const controls = page.locator("main :is(a, button, select, summary):not(#running *):visible");
+  expect(await controls.count()).toBe(8);
 });
 
-test("the home page plays the first run of the README", async ({ open }) => {
-  const page = await open("/");
+test("the demo tells each step, charts its effect, and ends with what was lost", async ({
+  open,
+}) => {
+  const page = await open("/", { width: 1440 });
+  const narration = page.getByRole("region", { name: "Narration" });
+  const reading = (title: string) => page.locator("p", { hasText: title }).locator("b");
 
   await page.getByRole("button", { name: "Watch a partition and a wrong clock" }).click();
+  await narration.getByText(/A client uses|A partition cuts/).waitFor();
+  await page.getByRole("button", { name: "Skip to the end" }).click();
 
-  await page.getByRole("complementary", { name: "Steps" }).getByText("A partition cuts").waitFor();
-  await page.getByRole("group", { name: "Picture" }).getByText("Partition").waitFor();
-  expect(await page.title()).toContain("partition-and-skew");
+  await page.getByRole("heading", { name: "65 acknowledged writes were lost" }).waitFor();
+  await page.getByRole("region", { name: "Why" }).getByText("The clock of store-1").waitFor();
+  await page.getByRole("region", { name: "What users lost" }).getByText("65 of the").waitFor();
+  await page.getByRole("region", { name: "What happened" }).getByText("A partition").waitFor();
+  await page.getByRole("region", { name: "Who was paged" }).getByText("ClockSkewHigh").waitFor();
+  expect(await a11yViolations(page)).toEqual([]);
+  const sandbox = page.url().replace(/\/summary$/, "");
+
+  await page.getByRole("link", { name: "See its diagram" }).click();
+  await page.getByRole("region", { name: "Sequence diagram" }).waitFor();
+
+  await page.goto(`${sandbox}?at=60`);
+  await narration.getByText("Some requests fail, but etcd loses no write").waitFor();
+  expect(page.url()).toBe(`${sandbox}/drill?at=60`);
+  expect(Number.parseFloat(await reading("Failed requests").innerText())).toBeGreaterThan(5);
+  expect(await reading("Lost writes").innerText()).toBe("0");
+
+  await page.getByRole("button", { name: /Every write is answered with OK/ }).click();
+  await narration.getByText("clock jumps five minutes ahead").waitFor();
+  expect(await reading("Clock of store-1").innerText()).toBe("5m ahead");
+  expect(await reading("Failed requests").innerText()).toBe("0 %");
+  expect(Number(await reading("Lost writes").innerText())).toBeGreaterThan(0);
+  await page.getByText("Known only to Skew's checker").waitFor();
+  expect(await page.getByRole("complementary", { name: "Steps" }).innerText()).not.toMatch(JARGON);
+
+  await page.goto(sandbox);
+  await page.getByRole("region", { name: "Next step" }).getByText("A clock that loses").waitFor();
+  await page.getByRole("button", { name: "Start the lesson" }).click();
+  await page.getByText("Step 1 of").waitFor();
+});
+
+soakTest("a run without steps or losses also ends with its summary", async ({ open }) => {
+  const created = await sandboxAt("partition-tolerance", 30);
+  const page = await open(`/sandboxes/${created.id}`, { token: created.tokens.trainer });
+  await waitForView(page);
+  expect(await page.getByRole("link", { name: "Summary" }).count()).toBe(0);
+
+  await callApi(`/api/sandboxes/${created.id}/clock`, created.tokens.trainer, { speed: 1e6 });
+
+  await page.getByRole("heading", { name: /of requests failed/ }).waitFor();
+  await page.getByText(/Lost writes: 0 of the/).waitFor();
+  expect(await page.getByRole("region", { name: "Why" }).count()).toBe(0);
+  await page.getByRole("button", { name: "Start the lesson" }).waitFor();
 });
 
 soakTest(
@@ -64,85 +109,30 @@ soakTest(
   },
 );
 
-test("a hosted practice drill starts paused, with a trainee link", async ({ open }) => {
-  const page = await open("/");
+test("the course hosts its first drill", async ({ open }) => {
+  const page = await open("/course?drill=checkout-errors");
 
-  await page.getByRole("combobox", { name: "Drill" }).selectOption("drills/split-brain");
-  await page.getByRole("button", { name: "Host a drill", exact: true }).click();
-
-  expect(await opened(page, "drill")).toMatchObject(HOSTED);
-  expect(await page.getByLabel("Trainee link").inputValue()).toContain("#token=");
-  await expect.poll(() => page.title()).toContain("Game day");
-});
-
-test("the home page hosts the first drill of level 1 by default", async ({ open }) => {
-  const page = await open("/");
-
-  await page.getByRole("button", { name: "Host a drill", exact: true }).click();
+  await page.getByRole("button", { name: "Host this drill" }).click();
 
   expect(await opened(page, "drill")).toMatchObject(HOSTED);
   await expect.poll(() => page.title()).toContain("Checkouts fail");
-  await page.getByText("Trainee link.").waitFor();
-  expect(await page.getByLabel("Trainee link").inputValue()).toContain("#token=");
-});
-
-soakTest.for([
-  ["/course", "Host this drill"],
-  ["/", "Host a drill: "],
-] as const)("%s has the button %s", async ([path, name], { open }) => {
-  const page = await open(path);
-
-  await page.getByRole("button", { name }).click();
-
-  expect(await opened(page, "drill")).toMatchObject(HOSTED);
   await page.getByText("Nobody has joined.").waitFor();
-});
-
-soakTest("solo practice starts a self-paced drill in the on-call role", async ({ open }) => {
-  const page = await open("/");
-
-  await page.getByRole("combobox", { name: "Drill" }).selectOption("truth-crisis");
-  await page.getByRole("button", { name: "Practice solo" }).click();
-
-  expect(await opened(page, "drill")).toMatchObject({ state: "running", speed: 1 });
-  await page.getByText("on call", { exact: true }).waitFor();
-  await page.getByRole("button", { name: "Skip ahead" }).waitFor();
-});
-
-soakTest("the selected incident opens on its timeline", async ({ open }) => {
-  const page = await open("/");
-
-  await page.getByRole("combobox", { name: "Incident" }).selectOption("incidents/gitlab-2017");
-  await page.getByRole("button", { name: "Replay incident" }).click();
-
-  expect((await opened(page, "timeline")).scenario).toContain("gitlab-2017");
+  expect(await page.getByLabel("Trainee link").inputValue()).toContain("#token=");
 });
 
 soakTest("the example request and every link work", async ({ open }) => {
   const page = await open("/");
+  await page.getByText("Example request").click();
   const command = await page.locator("pre").innerText();
   const [, url, body = ""] = /^curl (\S+).*-d '(.*)'$/s.exec(command) ?? [];
 
   expect(url).toBe(`${SERVER}/api/sandboxes`);
   const { id } = await callApi<CreatedSandbox>("/api/sandboxes", "", JSON.parse(body));
   expect((await fetch(`${SERVER}/api/sandboxes/${id}`, { method: "DELETE" })).ok).toBe(true);
-  for (const link of await page.getByRole("region").getByRole("link").all()) {
+  for (const link of await page.locator("main a:not(#running *)").all()) {
     const href = (await link.getAttribute("href")) ?? "";
     expect((await fetch(new URL(href, SERVER))).status, href).toBe(200);
   }
-  await page.getByRole("link", { name: "History" }).click();
-  await page.getByRole("button", { name: "Evaluate", exact: true }).waitFor();
-});
-
-soakTest.for([
-  ["Watch alerts fire", "alerts"],
-  ["Create sandbox", "drill"],
-] as const)("%s opens the %s view", async ([name, view], { open }) => {
-  const page = await open("/");
-
-  await page.getByRole("button", { name }).click();
-
-  expect(await opened(page, view)).toMatchObject({ scenario: "truth-crisis", state: "running" });
 });
 
 soakTest("the four jobs lead to every page, at its former address", async ({ open }) => {

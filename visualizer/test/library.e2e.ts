@@ -1,10 +1,11 @@
 import type { Page, Request } from "playwright-core";
 import { expect } from "vitest";
-import type { Schema } from "../src/api/client";
+import type { ApiResponse, Schema } from "../src/api/client";
 import { a11yViolations, screenshot, soakTest, test, TIMEOUT_MILLIS } from "./browser";
 import { callApi, type CreatedSandbox, sandboxAt, SERVER } from "./server";
 
 const MAX_SCRIPT_BYTES = 600_000;
+const HOSTED = { hosted: true, state: "paused", speed: 1 };
 
 soakTest("one click starts the first scenario", async ({ open }) => {
   const page = await open("/scenarios");
@@ -15,6 +16,49 @@ soakTest("one click starts the first scenario", async ({ open }) => {
   const id = idOf(page);
   const running = await callApi<{ sandboxes: Schema<"Sandbox">[] }>("/api/sandboxes");
   expect(running.sandboxes.map((each) => each.id)).toContain(id);
+});
+
+test("the library lists every scenario by its title, and hosts a practice drill", async ({
+  open,
+}) => {
+  const { scenarios } = await callApi<ApiResponse<"/api/scenarios">>("/api/scenarios");
+  const page = await open("/");
+  await page.getByRole("link", { name: "All scenarios" }).click();
+  const search = page.getByLabel("Search scenarios");
+  const rows = page.locator("main summary");
+  await search.waitFor();
+  expect(await page.getByRole("button", { name: /^Start / }).count()).toBe(scenarios.length);
+  expect(scenarios.filter(({ name, title }) => name.endsWith(title))).toEqual([]);
+
+  await search.fill("bad-night");
+  await expect.poll(() => rows.allTextContents()).toEqual(["One page after another"]);
+  await search.fill("drills/split-brain");
+  await rows.getByText("An etcd cluster splits in two").waitFor();
+  expect(await rows.first().textContent(), "the solution stays folded").not.toContain("runbook");
+  await page.getByRole("button", { name: "Host a drill: drills/split-brain" }).click();
+
+  expect(await page.getByLabel("Trainee link").inputValue()).toContain("#token=");
+  expect(await sandbox(idOf(page))).toMatchObject(HOSTED);
+  await expect.poll(() => page.title()).toContain("Game day");
+});
+
+soakTest("an incident is hosted as a drill", async ({ open }) => {
+  const page = await open("/scenarios");
+
+  await page.getByRole("button", { name: "Host a drill: github-2018" }).click();
+
+  await page.getByText("Nobody has joined.").waitFor();
+  expect(await sandbox(idOf(page))).toMatchObject(HOSTED);
+});
+
+soakTest("solo practice starts a self-paced drill in the on-call role", async ({ open }) => {
+  const page = await open("/scenarios");
+
+  await page.getByRole("button", { name: "Practice solo: truth-crisis" }).click();
+
+  await page.getByText("on call", { exact: true }).waitFor();
+  await page.getByRole("button", { name: "Skip ahead" }).waitFor();
+  expect(await sandbox(idOf(page))).toMatchObject({ state: "running", speed: 1 });
 });
 
 soakTest("the search filters scenarios by keyword", async ({ open }) => {
@@ -38,7 +82,7 @@ test("the initial script download is small", async ({ browser }) => {
     }
   });
   await page.goto(SERVER);
-  await page.getByRole("button", { name: "Host a drill", exact: true }).waitFor();
+  await page.getByRole("button", { name: "Watch a partition and a wrong clock" }).waitFor();
 
   const sizes = await Promise.all(scripts.map((script) => script.sizes()));
   const bytes = sizes.reduce((sum, size) => sum + size.responseBodySize, 0);

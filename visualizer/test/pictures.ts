@@ -30,24 +30,35 @@ function saveAnimation(frames: string, name: string): void {
   execFileSync("ffmpeg", ["-loglevel", "error", ...input, ...output]);
 }
 
+const RUN_FRAMES = 40;
+
+/** The summary stays long enough to be read. */
+const SUMMARY_FRAMES = 15;
+
 test("the recording of the README", async ({ open }) => {
   const order = { scenario: "partition-and-skew", seed: 1, speed: 0 };
   const created = await callApi<CreatedSandbox>("/api/sandboxes", "", order);
   const path = `/sandboxes/${created.id}`;
   const page = await open(path, { token: created.tokens.trainer, width: 1440 });
   const frames = mkdtempSync(join(tmpdir(), "skew-frames-"));
-  for (let frame = 0; frame < 40; frame++) {
+  const clip = { x: 0, y: 0, width: 1440, height: 800 };
+  const shoot = (frame: number) => page.screenshot({ path: join(frames, `${frame}.png`), clip });
+  for (let frame = 0; frame < RUN_FRAMES; frame++) {
     const seconds = 7 + 5 * frame;
     await runTo(created, seconds);
     // A paused sandbox is polled slowly, so its panels would show different moments.
     await page.reload();
     await page.getByText(stopwatch(seconds, 1), { exact: true }).first().waitFor();
     await page.getByRole("group", { name: "Picture" }).getByText("client-0").waitFor();
+    await page.getByRole("figure", { name: "Lost writes" }).waitFor();
     await waitForView(page);
-    await page.screenshot({
-      path: join(frames, `${frame}.png`),
-      clip: { x: 0, y: 0, width: 1440, height: 586 },
-    });
+    await shoot(frame);
+  }
+  await runTo(created, 240);
+  await page.getByRole("region", { name: "Why" }).getByRole("list").waitFor();
+  await waitForView(page);
+  for (let frame = 0; frame < SUMMARY_FRAMES; frame++) {
+    await shoot(RUN_FRAMES + frame);
   }
   saveAnimation(frames, "partition-and-skew");
   rmSync(frames, { recursive: true });

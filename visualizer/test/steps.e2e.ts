@@ -95,7 +95,12 @@ test("a postmortem is written as steps, checked, played, taken over and drilled"
   await button(page, "Play").click();
   await page.getByRole("button", { name: "Changes at 0:30" }).first().waitFor();
   await steps(page).getByText("A migration takes a <b>lock</b>").waitFor();
-  await button(page, "Take over from step 2").click();
+  await steps(page)
+    .getByRole("button", { name: /All requests to orders fail.*0:4/ })
+    .click();
+  await page.getByRole("region", { name: "Narration" }).getByText("<b>lock</b>").waitFor();
+  await steps(page).getByText("In the real incident, it was at 10:00:00.").waitFor();
+  await button(page, "Respond yourself from here").click();
   await steps(page)
     .getByRole("listitem")
     .filter({ hasText: "We cancel" })
@@ -155,8 +160,9 @@ soakTest("steps without a postmortem are checked, and marked on a dashboard", as
 
   await button(page, "Play").click();
   await button(page, "Skip to the end").click();
-  await steps(page).getByText("missed").waitFor();
+  await page.getByRole("region", { name: "What happened" }).waitFor();
   await page.getByRole("link", { name: "Dashboards" }).click();
+  await steps(page).getByText("did not happen").waitFor();
   await page
     .getByRole("figure", { name: "Services: errors" })
     .getByRole("button", { name: "Changes at 1:30" })
@@ -172,7 +178,9 @@ soakTest("steps without a postmortem are checked, and marked on a dashboard", as
   await page.getByRole("tooltip").getByText("3. We cancel the migration").waitFor();
   await inspect(page, "dashboards");
   await page.getByRole("link", { name: "Cluster" }).click();
-  await button(page, "Show 0:45, step 2").click();
+  await steps(page)
+    .getByRole("button", { name: /All requests to orders fail.*0:45/ })
+    .click();
   expect(page.url()).toMatch(/cluster\?at=45$/);
   await page.getByText("postgres-0").first().waitFor();
   await inspect(page, "cluster");

@@ -67,7 +67,7 @@ export function SandboxPage(props: { id: string; view: string | undefined }) {
             {reading.lesson === undefined && <RoleBadge />}
           </>
         }
-        strip={<ContextStrip />}
+        strip={props.view !== SUMMARY.name && <ContextStrip />}
       >
         <SandboxNotices problem={error} />
         {props.view === VIEWS[0].name && <OpenSummaryAtEnd />}

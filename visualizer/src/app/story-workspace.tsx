@@ -31,7 +31,7 @@ export default function StoryWorkspace({ view }: { view: ReactNode }) {
   );
   return (
     <StepMarkers value={markers}>
-      <div className={styles.story}>
+      <div className={styles.story} data-brief={view ? true : undefined}>
         <StoryNarration steps={steps ?? []} />
         <DrillView guide={{ title: "Steps", content, view }} />
       </div>

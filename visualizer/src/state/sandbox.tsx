@@ -21,6 +21,8 @@ export interface OpenSandbox {
   /** A drill for a team, whose clock belongs to the trainer. */
   readonly isHosted: boolean;
   readonly isLesson: boolean;
+  /** The timeline of its scenario is written as steps. Only a trainer learns that. */
+  readonly hasSteps: boolean;
   readonly isOver: boolean;
   /** The run has ended, and is not a drill or a lesson, which have endings of their own. */
   readonly hasSummary: boolean;
@@ -69,7 +71,7 @@ export function SandboxProvider(props: {
   reading: Schema<"Sandbox"> & ClockReading;
   children: ReactNode;
 }) {
-  const { id, scenario, seed, endSeconds, state } = props.reading;
+  const { id, scenario, seed, endSeconds, state, story = false } = props.reading;
   const { drill = false, hosted = false, application = false, restricted = false } = props.reading;
   const isLesson = props.reading.lesson !== undefined;
   const isOver = state === "over";
@@ -92,6 +94,7 @@ export function SandboxProvider(props: {
       isDrill: drill,
       isHosted: hosted,
       isLesson,
+      hasSteps: story,
       isOver,
       hasSummary: isOver && !drill && !isLesson,
       isTrainee,
@@ -106,6 +109,7 @@ export function SandboxProvider(props: {
       drill,
       hosted,
       isLesson,
+      story,
       isOver,
       isTrainee,
       restricted,

@@ -10,8 +10,10 @@ export interface Effect {
   /** Its value at the last sample, or its peak, in words. */
   readonly reading: string;
   readonly isBad: boolean;
-  /** Who can know it, if monitoring cannot. */
-  readonly source?: string;
+  /** Who sees it. */
+  readonly source: string;
+  /** Whether monitoring cannot know it. */
+  readonly isHiddenTruth?: boolean;
   readonly unit: Unit;
   readonly values: readonly (number | null)[];
 }
@@ -40,7 +42,14 @@ function failures(samples: readonly Sample[], isWhole: boolean): Effect | undefi
   const share = value === null ? "no requests" : quantity(value, "share");
   const isBad = value !== null && value > 0;
   const reading = isWhole && isBad ? `up to ${share}` : share;
-  return { title: "Failed requests", reading, isBad, unit: "share", values };
+  return {
+    title: "Failed requests",
+    reading,
+    isBad,
+    source: "As the clients see them",
+    unit: "share",
+    values,
+  };
 }
 
 function clock(samples: readonly Sample[], isWhole: boolean): Effect | undefined {
@@ -57,6 +66,7 @@ function clock(samples: readonly Sample[], isWhole: boolean): Effect | undefined
     title: isBad ? `Clock of ${shown.node}` : "Clocks",
     reading: isBad ? `${duration(error)} ${direction}` : "correct",
     isBad,
+    source: "Compared with the true time",
     unit: "seconds",
     values: samples.map((sample) => (sample.clock ? Math.abs(sample.clock.offsetSeconds) : null)),
   };
@@ -71,7 +81,8 @@ function losses(samples: readonly Sample[]): Effect | undefined {
     title: "Lost writes",
     reading: quantity(lost, "count"),
     isBad: lost > 0,
-    source: "Only Skew's checker knows this. No metric shows it.",
+    source: "Known only to Skew's checker, not to monitoring",
+    isHiddenTruth: true,
     unit: "count",
     values: samples.map(({ lostWrites }) => lostWrites ?? null),
   };

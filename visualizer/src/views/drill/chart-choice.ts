@@ -22,11 +22,13 @@ export function useChartChoice() {
   const pages = usePager()?.active ?? [];
   const [choice, setChoice] = useState<PageChoice>();
   const [system, chooseSystem] = useState<string>();
+  const alert = chartedAlert(choice, pages);
   return {
     pages,
-    alert: chartedAlert(choice, pages),
-    chooseAlert: (alert: string) => {
-      setChoice({ alert, pagedAt: pages.at(-1)?.at ?? 0 });
+    alert,
+    isAlertChosen: alert === choice?.alert,
+    chooseAlert: (name: string) => {
+      setChoice({ alert: name, pagedAt: pages.at(-1)?.at ?? 0 });
     },
     system,
     chooseSystem,

@@ -3,6 +3,7 @@ import { callApi } from "../../api/client";
 import { useClusterMap } from "../../state/cluster-map";
 import { useOnce } from "../../state/queries";
 import { useSandbox } from "../../state/sandbox";
+import { EffectCharts } from "../../widgets/effect-charts";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
 import { AlertChart } from "./alert-chart";
@@ -12,11 +13,15 @@ import { KeyCharts } from "./key-charts";
 import { ServiceCharts } from "./service-charts";
 
 const SERVICES = "Services";
+const USERS = "What users see";
 
-/** The charts of the services or of one system, after the chart of the newest page. */
+/**
+ * The charts of the services or of one system, after the chart of the newest page. Outside drills
+ * and lessons, a trainer can also chart the effects on users, with which a story of steps begins.
+ */
 export function Charts(props: { service: string | undefined; choice: ChartChoice }) {
-  const { alert, system, chooseSystem } = props.choice;
-  const { isRestricted } = useSandbox();
+  const { alert, isAlertChosen, system, chooseSystem } = props.choice;
+  const { isRestricted, isTrainer, isDrill, isLesson, hasSteps } = useSandbox();
   const map = useClusterMap().data;
   const { data, error, refetch } = useOnce(
     ["charts"],
@@ -28,7 +33,12 @@ export function Charts(props: { service: string | undefined; choice: ChartChoice
       <Panel title="Charts">{error && <ErrorMessage problem={error} retry={refetch} />}</Panel>
     );
   }
-  const systems = [...(map.traffic ? [SERVICES] : []), ...data.systems.map(({ name }) => name)];
+  const users = isTrainer && !isDrill && !isLesson ? [USERS] : [];
+  const stores = data.systems.map(({ name }) => name);
+  const systems = [
+    ...(map.traffic ? [SERVICES] : []),
+    ...(hasSteps ? [...users, ...stores] : [...stores, ...users]),
+  ];
   const shown = system ?? systems[0];
   const side = systems.length > 1 && (
     <NativeSelect
@@ -47,10 +57,12 @@ export function Charts(props: { service: string | undefined; choice: ChartChoice
     <Panel title="Charts" side={side} flush>
       <div className={styles.room} role="group" aria-label="Charts" tabIndex={0}>
         <div className={styles.charts}>
-          {alert !== undefined && <AlertChart name={alert} rules={data.alerts} />}
-          {shown === SERVICES ? (
-            <ServiceCharts service={props.service} />
-          ) : (
+          {alert !== undefined && (shown !== USERS || isAlertChosen) && (
+            <AlertChart name={alert} rules={data.alerts} />
+          )}
+          {shown === USERS && <EffectCharts />}
+          {shown === SERVICES && <ServiceCharts service={props.service} />}
+          {shown !== USERS && shown !== SERVICES && (
             <KeyCharts charts={isRestricted ? charts : [...charts, data.clocks]} />
           )}
         </div>

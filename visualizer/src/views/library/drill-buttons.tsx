@@ -7,23 +7,25 @@ import styles from "./library.module.css";
 import { SEED, StartButton } from "./start-button";
 
 /** The ways to play a practice drill or an incident. Other scenarios have none. */
-export function DrillButtons({ scenario: { name, kind } }: { scenario: Schema<"Scenario"> }) {
-  if (kind === "incidents") {
-    return (
-      <div className={styles.drillButtons}>
-        <HostIncident incident={baseName({ name })} />
-      </div>
-    );
-  }
+export function DrillButtons({ scenario }: { scenario: Schema<"Scenario"> }) {
+  const { name, kind, problem } = scenario;
   return (
-    kind === "drills" && (
-      <div className={styles.drillButtons}>
-        <StartButton start={{ scenario: name, drill: true, solo: true, selfPaced: true }}>
-          Practice solo
-        </StartButton>
-        <StartButton start={{ scenario: name, drill: true }}>Host a drill</StartButton>
-      </div>
-    )
+    <div className={styles.drillButtons}>
+      {!problem && kind === "incidents" && <HostIncident incident={baseName(scenario)} />}
+      {!problem && kind === "drills" && (
+        <>
+          <StartButton
+            start={{ scenario: name, drill: true, solo: true, selfPaced: true }}
+            about={name}
+          >
+            Practice solo
+          </StartButton>
+          <StartButton start={{ scenario: name, drill: true }} about={name}>
+            Host a drill
+          </StartButton>
+        </>
+      )}
+    </div>
   );
 }
 
@@ -42,8 +44,9 @@ function HostIncident({ incident }: { incident: string }) {
   return (
     <>
       <Button
-        size="xs"
+        size="compact-xs"
         variant="default"
+        aria-label={`Host a drill: ${incident}`}
         loading={drill.isPending || start.isPending}
         onClick={host}
       >

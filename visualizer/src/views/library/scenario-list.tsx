@@ -122,17 +122,20 @@ export function ScenarioList(props: {
 
 function Line(props: { scenario: Scenario; isStarting: boolean; start: () => void }) {
   const { scenario } = props;
+  // What a practice drill teaches is its solution, which stays folded.
+  const isPractice = scenario.kind === "drills";
   return (
     <li className={styles.line}>
       <details>
         <summary>
           <span className={styles.name}>{scenario.title}</span>
           <span className={styles.teaches}>
-            {scenario.detectionExercise && <b>Detection exercise: </b>}
-            {scenario.problem ?? scenario.teaches}
+            {scenario.detectionExercise && <b>Detection exercise </b>}
+            {scenario.problem ?? (!isPractice && scenario.teaches)}
           </span>
         </summary>
         <p className={styles.description}>{scenario.description}</p>
+        {isPractice && <p className={styles.description}>Teaches: {scenario.teaches}</p>}
         <p className={styles.description}>
           <code>{scenario.name}</code>
           {" · "}
@@ -140,8 +143,8 @@ function Line(props: { scenario: Scenario; isStarting: boolean; start: () => voi
           {" · "}
           <Link href={sweepUrl(NEW_SWEEP, scenario.name)}>Run a sweep</Link>
         </p>
-        <DrillButtons scenario={scenario} />
       </details>
+      <DrillButtons scenario={scenario} />
       <span className={styles.size}>{plural(scenario.nodes, "node")}</span>
       <span className={styles.size}>{duration(scenario.durationSeconds)}</span>
       <Button

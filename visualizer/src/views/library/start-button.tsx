@@ -10,13 +10,16 @@ export function StartButton(props: {
   start: Omit<StartOptions, "seed">;
   seed?: number;
   isPrimary?: boolean;
+  /** Tells it from other buttons with the same text. */
+  about?: string;
   children: string;
 }) {
   const start = useStart();
   return (
     <>
       <Button
-        size={props.isPrimary ? "md" : "xs"}
+        size={props.isPrimary ? "md" : "compact-xs"}
+        aria-label={props.about && `${props.children}: ${props.about}`}
         variant={props.isPrimary ? "filled" : "default"}
         loading={start.isPending}
         onClick={() => {

@@ -8,19 +8,19 @@ interface Server {
   readonly look?: "leader" | "faulty";
 }
 
-const CUT_OFF: Server = { name: "etcd-0", x: 64, y: 136, note: "cut off", look: "faulty" };
-const LEADER: Server = { name: "etcd-2", x: 220, y: 136, note: "new leader", look: "leader" };
+const CUT_OFF: Server = { name: "etcd-0", x: 60, y: 118, note: "cut off", look: "faulty" };
+const LEADER: Server = { name: "etcd-2", x: 204, y: 118, note: "new leader", look: "leader" };
 const FOLLOWERS: readonly Server[] = [
-  { name: "etcd-1", x: 220, y: 60 },
-  { name: "etcd-3", x: 330, y: 98 },
-  { name: "etcd-4", x: 330, y: 174 },
+  { name: "etcd-1", x: 338, y: 54 },
+  { name: "etcd-3", x: 338, y: 118 },
+  { name: "etcd-4", x: 338, y: 182 },
 ];
-const AHEAD: Server = { name: "store-1", x: 528, y: 174, note: "5 min ahead", look: "faulty" };
+const AHEAD: Server = { name: "store-1", x: 525, y: 166, note: "5 min ahead", look: "faulty" };
 const REPLICAS: readonly [Server, Server] = [
-  { name: "store-0", x: 474, y: 84 },
-  { name: "store-2", x: 582, y: 84 },
+  { name: "store-0", x: 466, y: 70 },
+  { name: "store-2", x: 584, y: 70 },
 ];
-const CLIENT: Server = { name: "client", x: 374, y: 280 };
+const CLIENT: Server = { name: "client", x: 340, y: 284 };
 
 const LINKS: readonly (readonly [Server, Server])[] = [
   ...FOLLOWERS.map((each) => [LEADER, each] as const),
@@ -44,8 +44,8 @@ export function SystemPicture() {
       <Group x={4} width={386} title="etcd" />
       <Group x={414} width={222} title="Store" />
       <path className={styles.cut} d={pathOf(CUT_OFF, LEADER)} />
-      <path className={styles.partition} d="M142 52V200" />
-      <text className={styles.fault} x={142} y={42}>
+      <path className={styles.partition} d="M132 62V184" />
+      <text className={styles.fault} x={132} y={52}>
         Partition
       </text>
       {LINKS.map(([from, to], i) => (

@@ -2951,9 +2951,18 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [samples]
+                required: [samples, changes]
                 properties:
                   samples: { type: array, items: { $ref: "#/components/schemas/EffectSample" } }
+                  changes:
+                    type: array
+                    description: The first 50 faults and operator actions.
+                    items:
+                      type: object
+                      required: [at, text]
+                      properties:
+                        at: { $ref: "#/components/schemas/Seconds" }
+                        text: { type: string }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }
         "404": { $ref: "#/components/responses/NotFound" }

@@ -31,6 +31,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 /** Endpoints that say what a run does to its users: over time, and as a summary at its end. */
 public record SummaryEndpoints(Course course) {
 
+  private static final int MAX_CHANGES = 50;
+
   public List<Endpoint> all() {
     return List.of(
         Access.ON_CALL.get("/api/sandboxes/{id}/effects", SummaryEndpoints::effects),
@@ -40,18 +42,27 @@ public record SummaryEndpoints(Course course) {
   /** The effects at one time, with the server whose clock is furthest from the true time. */
   private record Moment(RunEffects.Sample sample, Optional<SceneNode> worstClock) {}
 
+  /** A fault or an operator action, in words. */
+  private record Change(long atNanos, String text) {}
+
+  private record Effects(List<Moment> moments, List<Change> changes) {}
+
   private static CompletionStage<HttpResponse> effects(Call call) {
-    return call.query(run -> momentsOf(call, run))
-        .thenApply(
-            moments ->
-                Bodies.json(json -> json.putObjects("samples", moments, SummaryEndpoints::write)));
+    return call.query(run -> effectsOf(call, run))
+        .thenApply(effects -> Bodies.json(json -> write(json, effects)));
   }
 
-  private static List<Moment> momentsOf(Call call, SandboxRun run) {
+  private static Effects effectsOf(Call call, SandboxRun run) {
     requireInsight(call, run);
-    return run.effects().until(run.nowNanos()).stream()
-        .map(sample -> new Moment(sample, worstClock(run, sample.atNanos())))
-        .toList();
+    return new Effects(
+        run.effects().until(run.nowNanos()).stream()
+            .map(sample -> new Moment(sample, worstClock(run, sample.atNanos())))
+            .toList(),
+        run.effects().overview().faults().stream()
+            .map(fault -> new Change(fault.startNanos(), fault.inWords()))
+            .distinct()
+            .limit(MAX_CHANGES)
+            .toList());
   }
 
   private static Optional<SceneNode> worstClock(SandboxRun run, long atNanos) {
@@ -66,7 +77,15 @@ public record SummaryEndpoints(Course course) {
     }
   }
 
-  private static void write(JsonObject json, Moment moment) {
+  private static void write(JsonObject json, Effects effects) {
+    json.putObjects("samples", effects.moments(), SummaryEndpoints::writeMoment)
+        .putObjects(
+            "changes",
+            effects.changes(),
+            (out, each) -> out.putSeconds("at", each.atNanos()).put("text", each.text()));
+  }
+
+  private static void writeMoment(JsonObject json, Moment moment) {
     RunEffects.Sample sample = moment.sample();
     json.putSeconds("at", sample.atNanos());
     sample.failedShare().ifPresent(share -> json.putRounded("failedShare", share));
