@@ -18,18 +18,8 @@ export function ClockControl() {
     <div className={styles.clock} role="group" aria-label="Sandbox clock">
       {isTrainer && reading.state !== "over" && <PlaybackButton />}
       <Time />
-      {reading.state === "over" ? (
-        <span className={styles.state}>ended</span>
-      ) : (
-        <>
-          {reading.state !== "running" && (
-            <span className={styles.state}>
-              {reading.state === "rushing" ? "fast-forwarding" : reading.state}
-            </span>
-          )}
-          {isTrainer ? <Speed /> : <span className="dim">{speedText(reading.speed)}</span>}
-        </>
-      )}
+      {reading.state !== "over" &&
+        (isTrainer ? <Speed /> : <span className="dim">{speedText(reading.speed)}</span>)}
     </div>
   );
 }
@@ -116,7 +106,7 @@ function Speed() {
   const [custom, setCustom] = useState("");
   const [opened, setOpened] = useState(false);
   return (
-    <Menu opened={opened} onChange={setOpened} position="bottom-end" width={192}>
+    <Menu opened={opened} onChange={setOpened} position="bottom-start" width={192}>
       <Menu.Target>
         <UnstyledButton className={styles.speed} aria-label={`Speed: ${speedText(speed)}`}>
           {speedText(speed)} <span aria-hidden>▾</span>

@@ -7,6 +7,7 @@ import { marksAt } from "../state/marks";
 import { useClock, useSandbox } from "../state/sandbox";
 import { useSeek, useScrub } from "../state/scrub";
 import { type Timeline, useTimeline } from "../state/timeline";
+import { ClockControl } from "./clock-control";
 import styles from "./context-strip.module.css";
 import { STRIP_HEIGHT, StripDrawing } from "./strip-drawing";
 import { StripKeys } from "./strip-keys";
@@ -14,7 +15,7 @@ import { StripTooltip } from "./strip-tooltip";
 import { StripSide } from "./strip-side";
 import { StripWindow } from "./strip-window";
 
-/** The strip above every view: the whole run, the selected time and the chart window. */
+/** The strip above every view: the clock, the whole run, the selected time and the chart window. */
 export function ContextStrip() {
   const { endSeconds } = useSandbox();
   const now = useClock().virtualSeconds;
@@ -39,6 +40,7 @@ export function ContextStrip() {
   return (
     <section className={styles.strip} data-live={isLive} aria-label="Time">
       <StripKeys marks={timeline?.marks ?? []} shown={shown} now={now} seek={seek} scale={scale} />
+      <ClockControl />
       <div
         ref={box}
         className={styles.run}

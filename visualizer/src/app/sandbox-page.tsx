@@ -8,7 +8,6 @@ import { Empty } from "../widgets/empty";
 import { TokenForm } from "../widgets/token-form";
 import { ErrorMessage } from "../widgets/error-message";
 import { Boundary } from "./boundary";
-import { ClockControl } from "./clock-control";
 import { ContextStrip } from "./context-strip";
 import { FiringAlerts } from "./firing-alerts";
 import { successorOf } from "./former-views";
@@ -63,7 +62,6 @@ export function SandboxPage(props: { id: string; view: string | undefined }) {
         controls={
           <>
             <FiringAlerts />
-            <ClockControl />
             {reading.lesson === undefined && <RoleBadge />}
           </>
         }

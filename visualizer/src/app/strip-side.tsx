@@ -4,6 +4,7 @@ import { useClock } from "../state/sandbox";
 import styles from "./context-strip.module.css";
 
 const LENGTHS: readonly Seconds[] = [300, 900, 3600, 21_600, 86_400];
+const STATES = { running: "Live", paused: "Paused", rushing: "Skipping", over: "Ended" } as const;
 
 /** The length of the chart window. History before the run is beyond the strip, so it is chosen here. */
 function WindowLength() {
@@ -30,15 +31,15 @@ function WindowLength() {
   );
 }
 
-/** Shows the selected time and a button to return to live. */
+/** Shows the state of the clock, or else the selected time and a button to return to live. */
 export function StripSide(props: { shown: Seconds; isLive: boolean; goToNow: () => void }) {
   const { shown, isLive, goToNow } = props;
-  const isOver = useClock().state === "over";
+  const { state } = useClock();
   return (
     <div className={styles.side}>
       {isLive ? (
         <>
-          <b>{isOver ? "Ended" : "Live"}</b>
+          <b>{STATES[state]}</b>
           <WindowLength />
         </>
       ) : (
@@ -49,7 +50,7 @@ export function StripSide(props: { shown: Seconds; isLive: boolean; goToNow: () 
             title="Shortcut: Esc. Commands always apply at the current time, not the selected time."
             onClick={goToNow}
           >
-            {isOver ? "Go to end" : "Back to live"}
+            {state === "over" ? "Go to end" : "Back to live"}
           </button>
         </>
       )}

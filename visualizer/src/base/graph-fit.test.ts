@@ -19,6 +19,14 @@ test("a tight pane drops the labels before the text gets small", () => {
   expect(scale).toBeGreaterThanOrEqual(LEGIBLE);
 });
 
+test("a narrow, tall pane spreads the rows", () => {
+  const [low] = fit(tree(4, 3), { width: 320, height: 90 });
+  const [tall, scale] = fit(tree(4, 3), { width: 320, height: 400 });
+
+  expect(tall.height).toBeGreaterThan(low.height);
+  expect(scale).toBeGreaterThanOrEqual(LEGIBLE);
+});
+
 test("fifty services turn sideways, and every box stays inside the pane", () => {
   const [drawing, scale] = fit(tree(50, 4), { width: 1000, height: 700 });
 

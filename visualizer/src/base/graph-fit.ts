@@ -34,6 +34,7 @@ export function drawingsOf(
   return [
     { ...layOutGraph(names, edges), isCompact: false, isSideways: false },
     compact({ width, height: BOX_HEIGHT }, { x: 6, y: 10 }),
+    compact({ width, height: BOX_HEIGHT }, { x: 6, y: 22 }),
     {
       ...turned,
       width: turned.height,
@@ -55,7 +56,14 @@ export function fit(
   const chosen =
     drawings.find((each) => scaleOf(each) >= LEGIBLE) ??
     drawings.reduce((best, each) => (scaleOf(each) > scaleOf(best) ? each : best));
-  return [chosen, scaleOf(chosen)];
+  // A drawing of the same kind with more room between its rows uses height that would stay empty.
+  const tallest = drawings.findLast(
+    (each) =>
+      each.isCompact === chosen.isCompact &&
+      each.isSideways === chosen.isSideways &&
+      scaleOf(each) >= 0.95 * scaleOf(chosen),
+  );
+  return [tallest ?? chosen, scaleOf(tallest ?? chosen)];
 }
 
 /** A row of labels without height gives a route the same point twice; it need not bend there. */

@@ -19,6 +19,9 @@ export interface Line {
   readonly isThreshold?: boolean;
 }
 
+/** The name of a color in page.css. */
+export type Tone = "accent" | "alert" | "page";
+
 const LABEL_WIDTH = 64;
 const COMPACT_LABEL_WIDTH = 52;
 const CHARACTER_WIDTH = 6.5;
@@ -34,11 +37,13 @@ export function TimeSeries(props: {
   markers?: readonly Marker[];
   /** For little room: about three labels on each axis, and no legend. */
   isCompact?: boolean;
+  /** The color of a compact chart with one line. */
+  tone?: Tone | undefined;
   onChoose?: (at: Seconds) => void;
   /** Gets the index of the sample at the shared cursor, or undefined when the cursor leaves. */
   onPoint?: (index: number | undefined) => void;
 }) {
-  const { at, lines, unit, markers, isCompact = false } = props;
+  const { at, lines, unit, markers, isCompact = false, tone = "accent" } = props;
   const steps = use(StepMarkers);
   // Only a sandbox with history has data before its start.
   const from = Math.max(props.window[0], Math.min(at[0] ?? 0, 0));
@@ -84,6 +89,9 @@ export function TimeSeries(props: {
     const settings = options(target, series, unit, legend.current);
     if (isCompact) {
       makeCompact(settings, unit, hasSteps);
+      if (measuredCount === 1) {
+        Object.assign(series[0] ?? {}, areaOptions(readColors(target, [tone])[tone]));
+      }
     }
     const plot = new uPlot(settings, [[]], target);
     plot.hooks.draw = [
@@ -104,12 +112,12 @@ export function TimeSeries(props: {
       plot.destroy();
       chart.current = null;
     };
-  }, [names, measuredCount, unit, scheme, isCompact, hasSteps]);
+  }, [names, measuredCount, unit, scheme, isCompact, hasSteps, tone]);
 
   // Also runs after the previous effect recreates the chart.
   useEffect(() => {
     chart.current?.setSize({ width, height });
-  }, [width, height, names, measuredCount, unit, scheme, isCompact, hasSteps]);
+  }, [width, height, names, measuredCount, unit, scheme, isCompact, hasSteps, tone]);
 
   useEffect(() => {
     if (chart.current) {
@@ -197,7 +205,7 @@ function makeCompact(settings: uPlot.Options, unit: string, hasFlags: boolean): 
       size: 18,
       gap: 5,
       grid: { show: false },
-      space: (_plot, _axis, _min, _max, width) => Math.max(width / 4, 44),
+      space: (_plot, _axis, _min, _max, width) => Math.max(width / 4, 36),
     },
     {
       ...y,
@@ -232,13 +240,17 @@ function seriesOptions(
     label,
     stroke: seriesColor(i),
     width: 1.5,
-    ...(i === 0 && measuredCount === 1 && { fill: `${seriesColor(i)}1f` }),
     // Dashes distinguish series once colors repeat.
     ...(i >= SERIES.length ? { dash: [6, 3] } : {}),
     points: { size: 3, fill: seriesColor(i) },
     value: (_: uPlot, y: number | null) => quantity(y, unit),
     ...(i >= measuredCount ? threshold : {}),
   }));
+}
+
+/** A line above a faint area of its color, which must have six hexadecimal digits. */
+function areaOptions(color: string): uPlot.Series {
+  return { stroke: color, fill: `${color}22`, points: { size: 3, stroke: color, fill: color } };
 }
 
 /** Includes zero and adds 10 % padding. */

@@ -75,6 +75,7 @@ function FirstThatHolds(props: {
       title={title}
       query={query}
       unit=""
+      tone="page"
       at={data.at}
       lines={[...firingLines(data.series, firing), ...thresholds]}
       note={limits.map((limit) => `The alert ${limitText(limit)}.`).join(" ")}

@@ -13,7 +13,7 @@ import { Briefing } from "./course";
 import { Desk } from "./desk";
 import { Diagnosis } from "./diagnosis";
 import { useDrillState } from "./drill-state";
-import { type Demand, useChannelPane, useTerminalPane } from "./folding";
+import { type Demand, useFolding } from "./folding";
 import { Handbook } from "./handbook";
 import { AfterJoining } from "./join";
 import { Layout, type Purpose } from "./layout";
@@ -109,8 +109,8 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
   const { data } = useRunbooks();
   const [, chooseRunbook] = useChosenRunbook();
   const isWide = useMediaQuery("(min-width: 1280px)", true, { getInitialValueInEffect: false });
-  const channel = useChannelPane(isDrill && isWide && !isOver);
-  const terminal = useTerminalPane(useTerminalDemand(guide));
+  const demand = useTerminalDemand(guide);
+  const { channel, terminal, isChannelBeside, isChannelInstead } = useFolding(isWide, demand);
 
   const show = (tab: string) => {
     setTab(tab);
@@ -175,23 +175,14 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
   const tabs = Object.keys(all).filter((name) => Boolean(all[name]));
   const wanted = chosenTab ?? (isOver ? "Score" : null);
   const tab = tabs.find((name) => name === wanted) ?? tabs[0] ?? null;
-  // Without room beside the terminal, the channel takes the place of the tabs.
-  const isChannelBeside = channel.isOpen && isWide;
-  const isChannelInstead = channel.isOpen && !isWide;
-  const isTerminalOpen = terminal.isOpen || isChannelBeside;
-  const setTerminalOpen = (isOpen: boolean) => {
-    terminal.setOpen(isOpen);
-    if (!isOpen && isChannelBeside) {
-      channel.setOpen(false);
-    }
-  };
+  const hasReport = isOver ? isScored : isTrainer && isDrill;
+  const purpose = purposeOf(guide, isDrill || hasApplication, hasReport);
+  const chartPane = !guide?.view && <Charts service={service} choice={charts} />;
+  // In a narrow window, a graph of services is legible only with the whole width beside the tabs.
+  const hasChartsAside = !isWide && hasApplication && purpose === "responding";
   return (
     <Layout
-      purpose={purposeOf(
-        guide,
-        isDrill || hasApplication,
-        isOver ? isScored : isTrainer && isDrill,
-      )}
+      purpose={purpose}
       task={
         <>
           <TaskTabs
@@ -202,7 +193,7 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
           {isChannelInstead && <IncidentChannel />}
         </>
       }
-      response={showsDiagnosis && <Diagnosis />}
+      belowTask={hasChartsAside ? chartPane : showsDiagnosis && <Diagnosis />}
       pager={
         (!guide || charts.pages.length > 0) && (
           <Pager help={openHelp} chart={openChart} isBrief={guide !== undefined} />
@@ -217,15 +208,9 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
           <SystemMap service={service} select={selectService} />
         )
       }
-      charts={!guide?.view && <Charts service={service} choice={charts} />}
-      terminal={
-        <Terminal
-          isOpen={isTerminalOpen}
-          setOpen={setTerminalOpen}
-          tools={isDrill && <ChannelToggle {...channel} />}
-        />
-      }
-      isTerminalOpen={isTerminalOpen}
+      charts={!hasChartsAside && chartPane}
+      terminal={<Terminal {...terminal} tools={isDrill && <ChannelToggle {...channel} />} />}
+      isTerminalOpen={terminal.isOpen}
       channel={isChannelBeside && <IncidentChannel />}
     />
   );

@@ -3,13 +3,34 @@ import { useState } from "react";
 import { useChannel } from "../../state/channel";
 import { useSandbox } from "../../state/sandbox";
 
-export interface Foldable {
+interface Foldable {
   readonly isOpen: boolean;
   readonly setOpen: (isOpen: boolean) => void;
 }
 
+/**
+ * Which of the terminal and the channel are open. In a wide window, they share a row, which folds
+ * as a whole. In a narrow one, the channel takes the place of the tabs.
+ */
+export function useFolding(isWide: boolean, demand: Demand | undefined) {
+  const { isDrill, isOver } = useSandbox();
+  const channel = useChannelPane(isDrill && isWide && !isOver);
+  const terminal = useTerminalPane(demand);
+  const isChannelBeside = channel.isOpen && isWide;
+  const row: Foldable = {
+    isOpen: terminal.isOpen || isChannelBeside,
+    setOpen: (isOpen) => {
+      terminal.setOpen(isOpen);
+      if (!isOpen && isChannelBeside) {
+        channel.setOpen(false);
+      }
+    },
+  };
+  return { channel, terminal: row, isChannelBeside, isChannelInstead: channel.isOpen && !isWide };
+}
+
 /** The channel opens by itself where it fits beside the terminal, once there is someone to talk to. */
-export function useChannelPane(fits: boolean): Foldable {
+function useChannelPane(fits: boolean): Foldable {
   const { isHosted } = useSandbox();
   const [choice, setOpen] = useState<boolean>();
   const hasStakeholder = useChannel().data?.messages.some(({ kind }) => kind === "stakeholder");
@@ -24,7 +45,7 @@ export interface Demand {
 }
 
 /** The terminal is folded until it is used, and then stays open, also after a reload. */
-export function useTerminalPane(demand: Demand | undefined): Foldable {
+function useTerminalPane(demand: Demand | undefined): Foldable {
   const { id } = useSandbox();
   const [isChosen, choose] = useSessionStorage({
     key: `skew terminal open ${id}`,

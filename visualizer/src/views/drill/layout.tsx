@@ -17,8 +17,7 @@ const SIZES: Readonly<Record<Purpose, { task: number; system: number }>> = {
 export function Layout(props: {
   purpose: Purpose;
   task: ReactNode;
-  /** Below the task. */
-  response: ReactNode;
+  belowTask: ReactNode;
   pager: ReactNode;
   picture: ReactNode;
   charts: ReactNode;
@@ -32,9 +31,9 @@ export function Layout(props: {
   return (
     <div className={styles.workspace}>
       <Split label="Width of the tabs" variant={purpose} direction="row" percent={task}>
-        <Split label="Height of the tabs" direction="column" percent={68}>
+        <Split label="Height of the tabs" direction="column" percent={60}>
           {props.task}
-          {props.response}
+          {props.belowTask}
         </Split>
         <div className={styles.system}>
           {props.pager}

@@ -56,6 +56,7 @@ function Chart(props: {
       unit={reading.unit}
       at={data?.at}
       lines={lines}
+      tone={signal.column === "errors" ? "alert" : "accent"}
       note={isCallee ? "As its callers count it." : undefined}
     />
   );

@@ -4,7 +4,7 @@ import type { Seconds } from "../../base/time";
 import { useWindow } from "../../state/queries";
 import { useSelectedTime } from "../../state/selected-time";
 import { QueryLink } from "../../widgets/query-link";
-import { type Line, TimeSeries } from "../../widgets/time-series";
+import { type Line, TimeSeries, type Tone } from "../../widgets/time-series";
 import styles from "./charts.module.css";
 
 /**
@@ -19,6 +19,7 @@ export function SmallChart(props: {
   /** Undefined while they load. */
   at: readonly Seconds[] | undefined;
   lines: readonly Line[];
+  tone?: Tone;
   note?: string | undefined;
 }) {
   const { title, unit, at, lines } = props;
@@ -45,6 +46,7 @@ export function SmallChart(props: {
           lines={lines}
           window={span}
           unit={unit}
+          tone={props.tone}
           onChoose={choose}
           onPoint={point}
         />
