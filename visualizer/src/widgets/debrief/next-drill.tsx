@@ -36,7 +36,7 @@ function Offer({ trainee }: { trainee: string }) {
       <StartButton request={{ trainee, drill: name }} isPrimary>
         Start next drill
       </StartButton>
-      <p>{drill.title}</p>
+      <p>Next: {drill.title}</p>
     </>
   ) : (
     <p>

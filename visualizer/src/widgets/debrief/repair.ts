@@ -15,7 +15,7 @@ export function repairOf(fault: Fault, isOver: boolean): Repair {
     return { state: "open", words: isOver ? "Not resolved" : "Not resolved yet" };
   }
   const lasted = duration(Math.floor(resolved) - Math.floor(began));
-  const when = `at ${stopwatch(resolved, 0)}, after ${lasted}`;
+  const when = `at ${stopwatch(resolved, 0)} (lasted ${lasted})`;
   // A fault that heals by itself earns no medal for its resolution.
   return resolution?.medal === "none"
     ? { state: "ended", words: `Ended ${when}` }
