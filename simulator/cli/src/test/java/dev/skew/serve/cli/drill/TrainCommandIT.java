@@ -64,6 +64,34 @@ class TrainCommandIT {
   }
 
   @Test
+  void theDebriefOfAnAttemptIsShownAgainToItsTrainee() {
+    String played = train("wait\n" + MemberDown.RESPONSE + "exit\nexit\n", DRILL.name()).out();
+    String listed = train("", "--readiness").out();
+    String id =
+        listed.substring(listed.indexOf("--debrief ") + "--debrief ".length()).split("\\s", 2)[0];
+
+    Terminal.Answer last = train("", "--debrief", "last");
+
+    assertThat(last.exitCode()).isZero();
+    assertThat(last.out()).contains(DRILL.title(), "Result: ", "Reference responder");
+    assertThat(played).contains(last.out().substring(last.out().indexOf("Time to page")));
+    assertThat(train("", "--debrief", DRILL.name())).isEqualTo(last);
+    assertThat(train("", "--debrief", id)).isEqualTo(last);
+    assertThat(train("", "--debrief", id, "--trainee", "bob").err()).contains("no such attempt");
+    assertThat(train("", "--debrief", "last", "--list").err()).contains("only one of");
+  }
+
+  @Test
+  void aResultIsRecordedEvenIfItsDebriefCannotBe() throws IOException {
+    Files.createFile(Path.of(progress() + ".debriefs"));
+
+    Terminal.Answer played = train("wait\n" + MemberDown.RESPONSE + "exit\nexit\n", DRILL.name());
+
+    assertThat(played.err()).containsOnlyOnce("the debrief is not stored");
+    assertThat(played.out()).contains("What happened", "has passed 1 of");
+  }
+
+  @Test
   void aTeamsCourseHasItsOwnPagesRunbooksAndProgress() {
     String course = ExampleCourse.ORIGINAL.toString();
     String response =
