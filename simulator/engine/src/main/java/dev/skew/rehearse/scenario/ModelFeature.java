@@ -351,7 +351,16 @@ public enum ModelFeature {
   JUDGED_UPDATES(Model.V7),
 
   /** A drill scores a fault that waits for a condition like any other. */
-  WAITING_FAULTS_SCORED(Model.V7);
+  WAITING_FAULTS_SCORED(Model.V7),
+
+  /** In a drill with several faults, each is resolved when its own effects have ended. */
+  RECOVERY_PER_FAULT(Model.V7),
+
+  /** A drill reports the requests of a sampled workload at the full rate, and writes as shares. */
+  SCALED_DRILL_COUNTS(Model.V7),
+
+  /** A team asks for evidence if a ticket has nothing that the team could check. */
+  TICKETS_NEED_EVIDENCE(Model.V7);
 
   private final Model first;
 

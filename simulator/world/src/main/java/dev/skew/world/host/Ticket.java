@@ -29,7 +29,10 @@ public record Ticket(
     NOT_FOUND,
     /** Some of the named nodes are healthy. */
     TOO_BROAD,
-    /** In models 1 and 2, the evidence mentions no symptom that the team can investigate. */
+    /**
+     * The evidence has nothing that the team could check, or in models 1 and 2 no symptom that it
+     * can investigate. Models 3 to 6 accept any evidence.
+     */
     NO_EVIDENCE;
 
     public boolean isJustified() {

@@ -2,6 +2,7 @@ package dev.skew.system.host;
 
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.HostSettings;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
@@ -22,6 +23,7 @@ import dev.skew.world.host.Ticket;
 import dev.skew.world.host.TicketEvent;
 import dev.skew.world.host.Tickets;
 import dev.skew.world.topology.NodeId;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +37,9 @@ final class Escalations {
 
   /** An active fault that the team could fix. */
   private record Candidate(ActiveFault<Fault> active, Defect defect, List<NodeId> nodes) {}
+
+  /** A team sees without an investigation that a ticket has no evidence. */
+  private static final Duration READING_TIME = Duration.ofSeconds(10);
 
   private static final Flag<String> EVIDENCE =
       new Flag<>(
@@ -71,6 +76,7 @@ final class Escalations {
   private final Cluster cluster;
   private final EscalationPolicy policy;
   private final boolean readsEvidence;
+  private final boolean lacksEvidence;
   private final List<Candidate> candidates;
 
   /** The finding depends on the state when the ticket is opened, which is what the operator saw. */
@@ -79,6 +85,9 @@ final class Escalations {
     this.cluster = request.get(Cluster.class);
     this.policy = cluster.scenario().machinery().section(HostSettings.class).escalation();
     this.readsEvidence = !cluster.scenario().model().scoresJudgment();
+    this.lacksEvidence =
+        ModelFeature.TICKETS_NEED_EVIDENCE.isIn(cluster.scenario().model())
+            && !new TicketEvidence(cluster).isCheckable(request.fault().evidence());
     this.candidates =
         request.active(Fault.class).stream()
             .flatMap(
@@ -162,15 +171,10 @@ final class Escalations {
     String evidence = request.fault().evidence();
     if (candidate.active().fault() instanceof TimeSourceFault source) {
       String address = cluster.clocks().sources().resolve(source.name()).server().addressText();
-      return mentions(evidence, source.name()) || mentions(evidence, address);
+      return TicketEvidence.mentions(evidence, source.name())
+          || TicketEvidence.mentions(evidence, address);
     }
     return Defects.isSuggested(candidate.defect(), evidence);
-  }
-
-  private static boolean mentions(String evidence, String name) {
-    return Pattern.compile("(?<![\\w.])" + Pattern.quote(name) + "(?![\\w-])")
-        .matcher(evidence)
-        .find();
   }
 
   private void open() {
@@ -185,11 +189,15 @@ final class Escalations {
             finding(),
             escalate.service());
     cluster.trace().record(new TicketEvent(ticket, TicketEvent.Stage.OPENED));
-    long dueNanos = cluster.tickets().open(ticket, policy.reply());
+    boolean isQuick = lacksEvidence && READING_TIME.compareTo(policy.reply()) < 0;
+    long dueNanos = cluster.tickets().open(ticket, isQuick ? READING_TIME : policy.reply());
     cluster.queue().schedule(dueNanos, payload -> answer(ticket), null);
   }
 
   private Ticket.Finding finding() {
+    if (lacksEvidence) {
+      return Ticket.Finding.NO_EVIDENCE;
+    }
     if (candidates.isEmpty()) {
       boolean hasSymptom =
           Stream.of(Defect.values())
@@ -231,16 +239,21 @@ final class Escalations {
                   + ".";
           case TOO_BROAD ->
               "Closed: the ticket includes healthy nodes. Name only the affected ones.";
-          case NO_EVIDENCE ->
-              "Closed: the evidence does not locate a fault. Send "
-                  + Defects.evidenceWanted(ticket.team())
-                  + ".";
+          case NO_EVIDENCE -> requestForEvidence(ticket.team());
         };
     reply(ticket, TicketEvent.Stage.ANSWERED, text);
     if (ticket.finding() == Ticket.Finding.CONFIRMED) {
       long dueNanos = cluster.queue().nowNanos() + policy.repair().toNanos();
       cluster.queue().schedule(dueNanos, payload -> resolve(ticket), null);
     }
+  }
+
+  private String requestForEvidence(Team team) {
+    String wanted = Defects.evidenceWanted(team);
+    return lacksEvidence
+        ? "What have you seen? Open a new ticket that names %s. We can act on %s."
+            .formatted(TicketEvidence.ACCEPTED, wanted)
+        : "Closed: the evidence does not locate a fault. Send " + wanted + ".";
   }
 
   private void resolve(Ticket ticket) {

@@ -17,7 +17,7 @@ class EscalationIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "network partition --cause switch | network | please help",
+        "network partition --cause switch | network | the other members cannot talk to etcd-1",
         "node crash | hardware | it doesn't answer ssh",
         "node disk --fault slow --latency 50ms | datacenter | w_await is 50 ms",
         "time drift --rate 900ppm | datacenter | the clock drifts",
@@ -32,6 +32,56 @@ class EscalationIT {
       assertThat(session.run("sleep 29", "escalate status")).contains("in progress");
       assertThat(session.cleared()).isEmpty();
       assertThat(session.run("sleep 2", "escalate status")).contains("resolved");
+      assertThat(session.cleared()).hasSize(1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "x | no-evidence",
+        "please fix this as soon as you can | no-evidence",
+        "etcd-9 is bad | no-evidence",
+        "MadeUpAlert | no-evidence",
+        "made_up_total is 7 | no-evidence",
+        "etcd-0 sagt, dass er ihn nicht erreicht | confirmed",
+        "10.0.0.11 is silent | confirmed",
+        "ForkDetected | confirmed",
+        "CheckoutLatencyHigh | confirmed",
+        "etcd_server_has_leader is 0 | confirmed",
+        "it is 100% | confirmed",
+        "the host does not answer | confirmed"
+      })
+  void aTicketNeedsSomethingThatTheTeamCanCheck(String evidence, String finding) {
+    try (HostSession session =
+        new HostSession(FAST, "network partition --cause switch --nodes etcd-1")) {
+      session.run("escalate network --node etcd-1 --evidence '" + evidence + "'");
+
+      assertThat(session.events(TicketEvent.class).get(0).ticket().finding().label())
+          .isEqualTo(finding);
+    }
+  }
+
+  @Test
+  void aTeamAsksForEvidenceWithoutRevealingWhetherItHasAFault() {
+    try (HostSession session =
+        new HostSession("", "network partition --cause switch --nodes etcd-1")) {
+      session.run("escalate network -n etcd-1 -e x", "escalate network -n etcd-2 -e x", "sleep 21");
+
+      assertThat(session.run("escalate status | grep -c 'What have you seen.*ping or mtr'"))
+          .isEqualTo("2\n");
+      assertThat(session.run("escalate status")).contains("needs evidence");
+      session.run("sleep 5m");
+      assertThat(session.cleared()).isEmpty();
+    }
+  }
+
+  @Test
+  void model6AcceptsAnyEvidence() {
+    try (HostSession session = new HostSession(FAST + "\nmodel: 6", "node crash --nodes etcd-1")) {
+      session.run("escalate datacenter --node etcd-1 --evidence x", "sleep 35");
+
       assertThat(session.cleared()).hasSize(1);
     }
   }

@@ -7,7 +7,7 @@
   hint: ask every member who leads (etcdctl endpoint status --cluster), and compare the answers
   repair: >-
     look for a cause on the host (ssh {node} 'sudo iptables -S; tc qdisc show dev eth0'), and remove it as runbook
-    network-path shows. If the host is clean, hand it over (escalate network --node {nodes} --evidence 'what you saw')
+    network-path shows. If the host is clean, hand it over (escalate network --node {nodes} --evidence 'ping shows it')
 - label: delay
   order: 20
   description: high network latency
@@ -24,7 +24,7 @@
   repair: >-
     look for a cause on the host (ssh {node} 'sudo iptables -S; tc qdisc show dev eth0; ip -s link'), and remove it as
     runbook network-path shows. If the interface has errors, renegotiate its link (ssh {node} sudo ethtool -r eth0). If the
-    host is clean, hand it over (escalate network --node {nodes} --evidence 'what you saw')
+    host is clean, hand it over (escalate network --node {nodes} --evidence 'ping shows loss')
 - label: duplicates
   order: 40
   description: messages are delivered twice
@@ -86,7 +86,7 @@
   aliases: [cpu]
   alerts: [LatencyHigh, TimeoutEffectivenessLow, WriteQuorumFailures]
   hint: compare CPU usage across nodes
-  repair: have the hardware repaired (escalate datacenter --node {nodes} --evidence 'what you saw')
+  repair: have the hardware repaired (escalate datacenter --node {nodes} --evidence 'the CPU is slow')
 - label: disk
   order: 140
   description: a disk is slow or failing
@@ -124,8 +124,8 @@
   alerts: [RetryStorm, LatencyHigh, TimeoutEffectivenessLow]
   hint: check latency at each hop of the call chain (dashboard timeouts)
   repair: >-
-    hand it to its owner, which is a vendor (escalate vendor --service {service} --evidence 'what you saw') or your
-    application team (escalate application --service {service} --evidence 'what you saw'). Meanwhile, adjust the timeouts of
+    hand it to its owner, which is a vendor (escalate vendor --service {service} --evidence 'calls are slow or fail') or your
+    application team (escalate application --service {service} --evidence 'calls are slow or fail'). Meanwhile, adjust the timeouts of
     its callers, as runbook dependency-outage shows
 - label: failing-service
   order: 170

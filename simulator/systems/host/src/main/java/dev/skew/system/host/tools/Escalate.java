@@ -2,6 +2,7 @@ package dev.skew.system.host.tools;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.shell.Acts;
@@ -166,15 +167,21 @@ record Escalate(Hosts hosts) {
     return out.toString();
   }
 
-  private static String state(Ticket ticket, int replies) {
+  private String state(Ticket ticket, int replies) {
     if (replies != 1) {
       return replies == 0 ? "open" : "resolved";
     }
     return switch (ticket.finding()) {
       case CONFIRMED -> "in progress";
       case BEYOND_REPAIR -> "beyond repair";
-      case NOT_FOUND, TOO_BROAD, NO_EVIDENCE -> "rejected";
+      case NOT_FOUND, TOO_BROAD -> "rejected";
+      case NO_EVIDENCE -> asksForEvidence() ? "needs evidence" : "rejected";
     };
+  }
+
+  private boolean asksForEvidence() {
+    Cluster cluster = hosts.premises().find(Cluster.class).orElseThrow();
+    return ModelFeature.TICKETS_NEED_EVIDENCE.isIn(cluster.scenario().model());
   }
 
   private String message(long atNanos, String from, String text) {
