@@ -33,6 +33,14 @@ public interface RecoveryCheck {
     return List.of();
   }
 
+  /**
+   * The steps of a careful repair that operators have left out so far. This method is not part of
+   * the stable API.
+   */
+  default List<Omission> omissions() {
+    return List.of();
+  }
+
   /** Whether a server must restart to forget the timestamps that it took from a wrong clock. */
   default boolean remembersWrongTime() {
     return false;

@@ -27,6 +27,10 @@ final class Rollouts {
     return planner(deploy).refusal(deploy.fault(), deploy.nodes(), restartedBy(replacedBy(deploy)));
   }
 
+  boolean isRunning() {
+    return !deploys.isEmpty();
+  }
+
   void start(ActiveFault<DeployFault> deploy) {
     RollingDeploy rolling = new RollingDeploy(queue, planner(deploy), deploy);
     List<RollingDeploy> replaced = replacedBy(deploy);

@@ -5,6 +5,7 @@ import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.Sentences;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Omission;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.spi.FaultClass;
@@ -25,10 +26,12 @@ final class StoreRecoveryCheck implements RecoveryCheck {
   private final Meter resurrectedRows;
   private final long configuredVersions;
   private final boolean excusesRemoved;
+  private final StoreOmissions omissions;
 
   StoreRecoveryCheck(StoreDeployment store, Cluster cluster, Meter resurrectedRows) {
     this.resurrectedRows = resurrectedRows;
     this.store = store;
+    this.omissions = new StoreOmissions(store, cluster);
     this.excusesRemoved = ModelFeature.REMOVED_NODES.isIn(cluster.scenario().model());
     this.health = store.health();
     this.divergentKeys = health.watchDivergence();
@@ -76,6 +79,11 @@ final class StoreRecoveryCheck implements RecoveryCheck {
             node ->
                 problems.add(RecoveryProblem.measure("hinted handoff is still off at " + node)));
     return problems;
+  }
+
+  @Override
+  public List<Omission> omissions() {
+    return omissions.all();
   }
 
   /** Until the rows of a removed node have been copied, their replicas differ. */
