@@ -2,6 +2,10 @@ package dev.skew.rehearse.measure;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.meter.OperationMeters;
+import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
+import dev.skew.rehearse.scenario.Workload;
+import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.topology.NodeId;
@@ -10,6 +14,7 @@ import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToIntFunction;
 
 /**
@@ -19,6 +24,7 @@ public final class ResponseLog {
 
   private final ToIntFunction<NodeId> roleOf;
   private final List<String> roles;
+  private final List<Double> weights;
 
   /** By role, two counts for each second: operations started, and those that succeeded in time. */
   private final List<int[]> countsByRole = new ArrayList<>();
@@ -29,8 +35,29 @@ public final class ResponseLog {
    * The completed operations of one role in a time range.
    *
    * @param failed the operations that failed or took longer than a second
+   * @param weight how many requests of the traffic each of them stands for; 1 without a sample
    */
-  public record Count(String role, long total, long failed) {
+  public record Count(String role, long total, long failed, double weight) {
+
+    public Count(String role, long total, long failed) {
+      this(role, total, failed, 1);
+    }
+
+    /** The requests of the traffic that the metrics show. */
+    public long scaledTotal() {
+      return Math.round(total * weight);
+    }
+
+    public long scaledFailed() {
+      return Math.round(failed * weight);
+    }
+
+    /** The failed part of the traffic, such as "21 of 53", or "about 420 of 1,060" for a sample. */
+    public String inWords() {
+      return weight == 1
+          ? failed + " of " + total
+          : String.format(Locale.ROOT, "about %,d of %,d", scaledFailed(), scaledTotal());
+    }
 
     /** The fraction that succeeded in time; 1 if there were none. */
     public double successRatio() {
@@ -41,7 +68,28 @@ public final class ResponseLog {
   private ResponseLog(Cluster cluster) {
     this.roleOf = DegradationMeter.byRole(cluster);
     this.roles = DegradationMeter.roles(cluster);
+    this.weights = roles.stream().map(role -> weightOf(role, cluster.scenario())).toList();
     roles.forEach(role -> countsByRole.add(new int[0]));
+  }
+
+  /** Whether reports of a drill must not give the counts of the simulated requests. */
+  public static boolean isScaled(Scenario scenario) {
+    return ModelFeature.SCALED_DRILL_COUNTS.isIn(scenario.model())
+        && scenario.workloads().stream().anyMatch(Workload::isSampled);
+  }
+
+  /** The rate of the open workloads of a role, divided by the rate that is simulated. */
+  private static double weightOf(String role, Scenario scenario) {
+    double rate = 0;
+    double simulatedRate = 0;
+    for (Workload each : scenario.workloads()) {
+      if (each.arrival() instanceof Workload.Arrival.Open open
+          && WorkloadTarget.named(each.targetName()).role().equals(role)) {
+        rate += open.perSecond();
+        simulatedRate += open.perSecond() / open.weight();
+      }
+    }
+    return isScaled(scenario) && simulatedRate > 0 ? rate / simulatedRate : 1;
   }
 
   /** Call before the run starts. */
@@ -72,7 +120,8 @@ public final class ResponseLog {
         started += counts[2 * (int) second];
         succeeded += counts[2 * (int) second + 1];
       }
-      all.add(new Count(roles.get(all.size()), started, started - succeeded));
+      int role = all.size();
+      all.add(new Count(roles.get(role), started, started - succeeded, weights.get(role)));
     }
     return all;
   }
