@@ -7775,6 +7775,11 @@ components:
               resolved: { $ref: "#/components/schemas/Moment" }
               detection: { $ref: "#/components/schemas/Mark" }
               resolution: { $ref: "#/components/schemas/Mark" }
+              ending:
+                description: A fault is `healed` if it ended by itself, or would have. Scores stored by version 1.2.0 or earlier lack it.
+                enum: [repaired, healed, unresolved]
+              remaining: { type: array, items: { type: string }, description: What was left of an unresolved fault at the end. }
+              repair: { type: string, description: "How to repair the fault, if its cause was still there at the end." }
         calm: { $ref: "#/components/schemas/Mark" }
         dataLoss: { $ref: "#/components/schemas/Mark" }
         exercise:
@@ -7790,8 +7795,9 @@ components:
             was neither. If this field is present, the other times count from that moment instead of from the fault.
         pagedBy: { type: [string, "null"], description: The alert that paged first; null if none did. }
         remaining: { type: array, items: { type: string }, description: What was still wrong at the end. }
+        omissions: { type: array, items: { $ref: "#/components/schemas/Omission" }, description: Absent if there were none. }
         lostWrites:
-          description: All acknowledged writes that were lost. The value of `dataLoss` has only those that count. Absent before model 7.
+          description: All simulated acknowledged writes that were lost. The value of `dataLoss` has only those that count. Absent before model 7.
           type: object
           required: [total, counted, reasons]
           properties:
@@ -7817,7 +7823,7 @@ components:
             medal: { $ref: "#/components/schemas/Medal" }
             value: { type: [number, "null"] }
             evidence: { type: string }
-            failedRequests: { type: integer }
+            failedRequests: { type: integer, description: "From model 7, a sample of the traffic is scaled to its full rate." }
             lostWrites: { type: integer }
             restarts: { type: array, items: { type: string } }
             wrongEscalations: { type: array, items: { type: string } }
@@ -7846,6 +7852,16 @@ components:
         stakeholderNotes: { type: array, items: { type: string }, description: A sentence on each scripted request for an update and each wrong lead. Absent if there were none. }
         statusUpdates: { type: array, items: { $ref: "#/components/schemas/StatusUpdate" } }
         refusedClaims: { type: array, items: { $ref: "#/components/schemas/RefusedClaim" } }
+    Omission:
+      description: A step of a careful repair that the responders left out. No medal depends on it.
+      type: object
+      required: [kind, entry, at, text, command]
+      properties:
+        kind: { enum: [wait-for-rollout, data-repair, ticket-evidence] }
+        entry: { type: string, description: The ID of the command that called for the step. }
+        at: { $ref: "#/components/schemas/Seconds" }
+        text: { type: string }
+        command: { type: string, description: The shell line that takes the step. }
     DebriefLead:
       description: What a debrief begins with. Scores stored by version 1.2.0 or earlier lack it.
       type: object
@@ -7884,6 +7900,7 @@ components:
         explanation: { type: array, items: { type: string }, description: "The drill's account of its cause, in paragraphs." }
         stakeholderNotes: { type: array, items: { type: string }, description: A sentence on each scripted request for an update and each wrong lead. }
         remaining: { type: array, items: { type: string }, description: The problems at the end. }
+        omissions: { type: array, items: { $ref: "#/components/schemas/Omission" } }
         timeline: { type: array, items: { $ref: "#/components/schemas/PostmortemEntry" } }
         marks: { type: array, items: { $ref: "#/components/schemas/PostmortemMark" } }
     PostmortemEntry:

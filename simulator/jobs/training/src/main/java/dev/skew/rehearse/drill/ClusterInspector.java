@@ -6,6 +6,7 @@ import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.WorkloadTarget;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Deployment;
+import dev.skew.rehearse.simulation.Omission;
 import dev.skew.rehearse.simulation.RecoveryCheck;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.rehearse.simulation.RecoveryProblem.Kind;
@@ -54,27 +55,57 @@ final class ClusterInspector {
   }
 
   /** Must be called once a second. */
-  List<RecoveryProblem> problems(long atNanos) {
-    List<RecoveryProblem> problems = new ArrayList<>();
-    checksByRole.values().forEach(check -> problems.addAll(check.problems(atNanos)));
+  List<Finding> findings(long atNanos) {
+    List<Finding> findings = new ArrayList<>();
+    checksByRole.forEach((role, check) -> add(role, check.problems(atNanos), findings));
     List<Injection> injections = cluster.injections();
     for (Cluster.Host host : cluster.hosts()) {
       if (isInService(host.id())) {
-        checkServer(host, injections, problems);
-        boolean hadClockFault = incidents.anyAffects(FaultClass.CLOCK, host.id().name());
-        if (host.handle().isPowered()) {
-          problems.addAll(clocks.problems(host.id(), hadClockFault, atNanos));
-        }
+        add(cluster.roleOf(host.id()), hostProblems(host, injections, atNanos), findings);
       }
     }
-    injections.forEach(each -> activeFaultProblem(each).ifPresent(problems::add));
-    problems.addAll(locks.problems(injections));
+    for (Injection each : injections) {
+      String role = commonRole(each.nodes());
+      activeFaultProblem(each)
+          .ifPresent(problem -> findings.add(new Finding(problem, role, each.entry())));
+    }
+    add("", locks.problems(injections), findings);
     for (WorkloadTarget target : WorkloadTarget.all()) {
       if (cluster.writeGate().frozen(target.name()) != null && isDeployed(target)) {
-        problems.add(RecoveryProblem.measure("writes to " + target.role() + " are frozen"));
+        String text = "writes to " + target.role() + " are frozen";
+        findings.add(Finding.in(target.role(), RecoveryProblem.measure(text)));
       }
     }
+    return findings;
+  }
+
+  private static void add(String role, List<RecoveryProblem> problems, List<Finding> findings) {
+    problems.forEach(each -> findings.add(Finding.in(role, each)));
+  }
+
+  /** Empty unless the nodes belong to one system. */
+  private String commonRole(List<NodeId> nodes) {
+    List<String> roles = nodes.stream().map(cluster::roleOf).distinct().toList();
+    return roles.size() == 1 ? roles.get(0) : "";
+  }
+
+  private List<RecoveryProblem> hostProblems(
+      Cluster.Host host, List<Injection> injections, long atNanos) {
+    List<RecoveryProblem> problems = new ArrayList<>();
+    checkServer(host, injections, problems);
+    if (host.handle().isPowered()) {
+      boolean hadClockFault = incidents.anyAffects(FaultClass.CLOCK, host.id().name());
+      problems.addAll(clocks.problems(host.id(), hadClockFault, atNanos));
+    }
     return problems;
+  }
+
+  /** The steps that the responders have left out so far. */
+  List<Omission> omissions() {
+    return checksByRole.values().stream()
+        .flatMap(check -> check.omissions().stream())
+        .filter(each -> incidents.isByResponder(each.entry()))
+        .toList();
   }
 
   /** What the actions on some servers have led to so far. */

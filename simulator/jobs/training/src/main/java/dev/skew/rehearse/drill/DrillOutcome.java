@@ -1,6 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.simulation.Omission;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param remaining the problems at the end
  * @param paging empty outside a course, and if no fault occurred
  * @param lostWrites empty before model 7
+ * @param omissions the steps of a careful repair that the responders left out, in time order
  */
 public record DrillOutcome(
     Exercise exercise,
@@ -22,7 +24,8 @@ public record DrillOutcome(
     List<String> remaining,
     Harm harm,
     Optional<Paging> paging,
-    Optional<LostWrites> lostWrites) {
+    Optional<LostWrites> lostWrites,
+    List<Omission> omissions) {
 
   /** The kind of drill. */
   public enum Exercise implements Keyword {
@@ -58,6 +61,7 @@ public record DrillOutcome(
 
   public DrillOutcome {
     remaining = List.copyOf(remaining);
+    omissions = List.copyOf(omissions);
   }
 
   public boolean isResolved() {

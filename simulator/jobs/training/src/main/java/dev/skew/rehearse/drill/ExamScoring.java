@@ -40,7 +40,11 @@ final class ExamScoring extends CourseScoring {
         score.faults().stream()
             .map(
                 each ->
-                    new FaultScore(each.fault(), fail.apply(each.detection()), each.resolution()))
+                    new FaultScore(
+                        each.fault(),
+                        fail.apply(each.detection()),
+                        each.resolution(),
+                        each.ending()))
             .toList(),
         score.noFaultDiagnosis().map(fail),
         score.dataLoss(),

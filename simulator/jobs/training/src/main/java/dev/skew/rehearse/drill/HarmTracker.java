@@ -52,6 +52,7 @@ final class HarmTracker {
 
   private final boolean excusesRequests;
   private final boolean excusesChance;
+  private final boolean asksForEvidence;
   private final boolean chargesErasure;
   private final boolean chargesRestartOnce;
   private final Function<FaultEvent, String> wording;
@@ -102,6 +103,7 @@ final class HarmTracker {
         ModelFeature.CHANGE_HISTORY.isIn(model)
             ? event -> FaultGrammar.inWords(event.command())
             : FaultEvent::line;
+    this.asksForEvidence = ModelFeature.TICKETS_NEED_EVIDENCE.isIn(model);
     this.chargesErasure = ModelFeature.NEEDLESS_ERASURE.isIn(model);
     this.chargesRestartOnce = ModelFeature.RESTART_CHARGED_ONCE.isIn(model);
     this.excusesChance = ModelFeature.DEBRIEF_ATTRIBUTION.isIn(model);
@@ -135,6 +137,7 @@ final class HarmTracker {
     }
     if (event.stage() == TicketEvent.Stage.OPENED
         && !ticket.finding().isJustified()
+        && !(asksForEvidence && ticket.finding() == Ticket.Finding.NO_EVIDENCE)
         && !(excusesRequests && relevance.isForOwner(ticket))) {
       wrongEscalations.add(ticket.team().label() + " team about " + ticket.nodeNames());
     }
@@ -287,7 +290,11 @@ final class HarmTracker {
             : "";
     addEvidence(
         excess.requests(), "more failed request", " after operator actions" + outage, evidence);
-    addEvidence(lostWrites, "lost write", "", evidence);
+    if (ResponseLog.isScaled(cluster.scenario()) && lostWrites > 0) {
+      evidence.add("lost writes"); // the grade for data loss has their share
+    } else {
+      addEvidence(lostWrites, "lost write", "", evidence);
+    }
     List<String> summaries = damage.stream().map(DamageEvent::summary).distinct().toList();
     evidence.addAll(0, summaries);
     int damagePoints =
@@ -333,7 +340,7 @@ final class HarmTracker {
         for (int role = 0; role < after.size(); role++) {
           double fraction =
               Math.max(0, before.get(role).successRatio() - after.get(role).successRatio());
-          requests += fraction * (double) after.get(role).total();
+          requests += fraction * (double) after.get(role).scaledTotal();
           worst = Math.max(worst, fraction);
           isChance &= fraction <= 3 * standardError(before.get(role), after.get(role));
         }

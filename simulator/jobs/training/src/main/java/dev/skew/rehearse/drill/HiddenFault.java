@@ -28,7 +28,8 @@ import java.util.stream.Stream;
  * @param databases the databases whose primary it affected, which a claim may name instead of the
  *     node
  * @param startNanos its start time, drawn from its window
- * @param resolvedNanos when the cluster recovered from it; {@link Long#MAX_VALUE} for never
+ * @param resolvedNanos when the cluster recovered from it, whatever became of other faults; {@link
+ *     Long#MAX_VALUE} for never
  * @param clearedNanos when both the fault and its effects had ended; later than its resolution if
  *     the cluster tolerates it
  * @param lookbackNanos how long it can be claimed after that

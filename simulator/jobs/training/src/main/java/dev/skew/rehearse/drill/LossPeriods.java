@@ -28,6 +28,10 @@ final class LossPeriods {
     }
   }
 
+  boolean includes(int second) {
+    return losing.get(second);
+  }
+
   /** The last such second up to the given one; negative if there is none. */
   int lastSecond(int to) {
     return losing.previousSetBit(to);

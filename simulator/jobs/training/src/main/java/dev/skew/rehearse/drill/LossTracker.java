@@ -14,10 +14,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Follows the lost writes and updates of all systems in a drill. */
 final class LossTracker {
+
+  /** Stands for the system of an overwritten update, whose cause can be in any system. */
+  static final String ANY_ROLE = "";
 
   private final List<StoreLosses> stores = new ArrayList<>();
   private final UpdateLosses updates = new UpdateLosses();
@@ -78,10 +82,35 @@ final class LossTracker {
         .reduce(updates.losing().lastSecond(to), Math::max);
   }
 
-  List<String> remaining(int second) {
+  /** The systems that lost new writes in a second. */
+  List<String> rolesLosing(int second) {
+    return rolesAt(StoreLosses::losing, second);
+  }
+
+  /** The systems that lost new writes in a second, except those whose repair was complete. */
+  List<String> rolesUnrepaired(int second) {
+    return rolesAt(StoreLosses::unrepaired, second);
+  }
+
+  private List<String> rolesAt(Function<StoreLosses, LossPeriods> periods, int second) {
+    List<String> roles = new ArrayList<>();
+    for (StoreLosses store : stores) {
+      if (periods.apply(store).includes(second)) {
+        roles.add(store.role());
+      }
+    }
+    if (updates.losing().includes(second)) {
+      roles.add(ANY_ROLE);
+    }
+    return roles;
+  }
+
+  List<String> remaining(int second, Predicate<String> isRoleSelected) {
     return Stream.concat(
-            stores.stream().flatMap(store -> store.remaining(second).stream()),
-            updates.remaining(second).stream())
+            stores.stream()
+                .filter(store -> isRoleSelected.test(store.role()))
+                .flatMap(store -> store.remaining(second).stream()),
+            updates.remaining(second).stream().filter(any -> isRoleSelected.test(ANY_ROLE)))
         .toList();
   }
 

@@ -2,8 +2,8 @@ package dev.skew.rehearse.drill;
 
 import java.util.Collections;
 import java.util.EnumMap;
-import java.util.Locale;
 import java.util.Map;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -38,21 +38,25 @@ public record LostWrites(Map<LossReason, Long> byReason) {
     return byReason.getOrDefault(reason, 0L);
   }
 
-  /** How many of the writes count and why, and why the others do not. */
-  String describe() {
+  /**
+   * How many of the writes count and why, and why the others do not.
+   *
+   * @param amount words a number of writes
+   */
+  String describe(LongFunction<String> amount) {
     if (counted() == 0) {
-      return "none counts against you: " + reasons(reason -> true);
+      return "none counts against you: " + reasons(reason -> true, amount);
     }
-    String counting = "counted against you: " + reasons(LossReason::counts);
+    String counting = "counted against you: " + reasons(LossReason::counts, amount);
     return counted() == total()
         ? counting
-        : counting + "; not counted: " + reasons(reason -> !reason.counts());
+        : counting + "; not counted: " + reasons(reason -> !reason.counts(), amount);
   }
 
-  private String reasons(Predicate<LossReason> filter) {
+  private String reasons(Predicate<LossReason> filter, LongFunction<String> amount) {
     return byReason.keySet().stream()
         .filter(filter)
-        .map(reason -> String.format(Locale.ROOT, "%,d %s", count(reason), reason.phrase()))
+        .map(reason -> amount.apply(count(reason)) + " " + reason.phrase())
         .collect(Collectors.joining(", "));
   }
 

@@ -2,13 +2,16 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.drill.UnattendedRun.FaultOutcome;
+import dev.skew.rehearse.measure.ResponseLog;
 import dev.skew.rehearse.meter.Sentences;
+import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Criterion;
 import dev.skew.rehearse.simulation.DataLoss;
 import dev.skew.rehearse.simulation.Report;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -30,6 +33,7 @@ final class OutcomeScorer {
   private final List<ResponseClock> clocks;
   private final Optional<DrillOutcome.Paging> paging;
   private final LostWrites lostWrites;
+  private final boolean isSampled;
 
   OutcomeScorer(OutcomeScoring scoring, Report report) {
     this.incidents = scoring.incidents().all();
@@ -39,6 +43,7 @@ final class OutcomeScorer {
     this.unattended = scoring.unattended();
     this.clocks = incidents.stream().map(scoring::clock).toList();
     this.paging = scoring.paging();
+    this.isSampled = ResponseLog.isScaled(scoring.scenario());
     this.violation =
         report.violations().stream()
             .filter(each -> !each.lastEvents().isEmpty())
@@ -54,34 +59,74 @@ final class OutcomeScorer {
   /** The grade for the fault with this index. */
   Grade resolution(int index) {
     DrillIncident incident = incidents.get(index);
-    long repairedNanos = repairedNanos(incident);
     ResponseClock clock = clocks.get(index);
-    double seconds = clock.elapsedSeconds(resolvedNanos(incident));
-    boolean isLeftBroken =
-        repairedNanos == RecoveryTracker.NEVER && exercise() == DrillOutcome.Exercise.DETECTION;
-    if (baseline(index).isSelfHealing() && !isLeftBroken) {
+    long resolvedNanos = ownResolvedNanos(incident);
+    double seconds = clock.elapsedSeconds(resolvedNanos);
+    if (needsNoRepair(index)) {
       return new Grade(Medal.NONE, seconds, "this fault heals without intervention");
     }
-    if (resolvedNanos(incident) == RecoveryTracker.NEVER) {
-      return unresolved(clock, repairedNanos);
+    if (resolvedNanos == RecoveryTracker.NEVER) {
+      return unresolved(incident, clock);
     }
-    if (baseline(index).repairedNanos() - MIN_GAIN_NANOS <= repairedNanos) {
+    if (!isShortened(index)) {
       return new Grade(
           Medal.FAIL,
           seconds,
           "recovered by itself after %s; no action shortened that"
               .formatted(
-                  Scorer.formatSeconds(
-                      Scorer.seconds(resolvedNanos(incident) - incident.startNanos()))));
+                  Scorer.formatSeconds(Scorer.seconds(resolvedNanos - incident.startNanos()))));
     }
-    return resolved(clock, repairedNanos, resolvedNanos(incident));
+    return resolved(clock, ownRepairedNanos(incident), resolvedNanos);
+  }
+
+  /** What became of the fault with this index. */
+  FaultEnding ending(int index, HiddenFault fault) {
+    DrillIncident incident = incidents.get(index);
+    if (needsNoRepair(index)) {
+      return new FaultEnding(FaultEnding.Kind.HEALED);
+    }
+    if (ownResolvedNanos(incident) != RecoveryTracker.NEVER) {
+      return new FaultEnding(
+          isShortened(index) ? FaultEnding.Kind.REPAIRED : FaultEnding.Kind.HEALED);
+    }
+    boolean needsRepair =
+        recovery.byFault().isPresent(incident)
+            && !baseline(index).isSelfHealing()
+            && !recovery.byFault().remaining(incident).isEmpty();
+    return new FaultEnding(
+        FaultEnding.Kind.UNRESOLVED,
+        remainingOf(incident),
+        needsRepair ? RepairHints.of(fault, report.model()) : "");
+  }
+
+  /** A fault that heals is scored only if no other grade fails a system that was left broken. */
+  private boolean needsNoRepair(int index) {
+    boolean isLeftBroken =
+        ownRepairedNanos(incidents.get(index)) == RecoveryTracker.NEVER
+            && (exercise() == DrillOutcome.Exercise.DETECTION || areLastingFaultsRepaired());
+    return baseline(index).isSelfHealing() && !isLeftBroken;
+  }
+
+  private boolean areLastingFaultsRepaired() {
+    return recovery.byFault().areSeparate()
+        && IntStream.range(0, incidents.size())
+            .filter(i -> !baseline(i).isSelfHealing())
+            .allMatch(i -> ownRepairedNanos(incidents.get(i)) != RecoveryTracker.NEVER);
+  }
+
+  /** Whether a fault ended sooner than it does without the responders. */
+  private boolean isShortened(int index) {
+    return ownRepairedNanos(incidents.get(index))
+        < baseline(index).repairedNanos() - MIN_GAIN_NANOS;
   }
 
   /** A prompt repair whose aftereffects outlast the whole drill earns no medal, and costs none. */
-  private Grade unresolved(ResponseClock clock, long repairedNanos) {
+  private Grade unresolved(DrillIncident incident, ResponseClock clock) {
+    long repairedNanos = ownRepairedNanos(incident);
     String evidence =
         "unresolved %s: %s"
-            .formatted(clock.describe(report.virtualNanos()), String.join("; ", remaining()));
+            .formatted(
+                clock.describe(report.virtualNanos()), String.join("; ", remainingOf(incident)));
     boolean isOutOfTime =
         Medal.forResolution(clock.scoredSeconds(report.virtualNanos())) == Medal.FAIL;
     if (!isOutOfTime || !clock.isPrompt(repairedNanos)) {
@@ -114,7 +159,8 @@ final class OutcomeScorer {
         remaining(),
         harm(),
         paging,
-        attributesLosses() ? Optional.of(lostWrites) : Optional.empty());
+        attributesLosses() ? Optional.of(lostWrites) : Optional.empty(),
+        recovery.omissions());
   }
 
   /** Writes that the responders' actions lost limit their medal for harm, as for data loss. */
@@ -137,6 +183,11 @@ final class OutcomeScorer {
   }
 
   private String totalLoss() {
+    if (isSampled) {
+      return lostWrites.total() == 0
+          ? "no acknowledged write was found lost"
+          : amountOf(lostWrites.total()) + " of the acknowledged writes lost";
+    }
     String acknowledged = Sentences.count(criterionValue("acknowledged"), "acknowledged write");
     return lostWrites.total() == DataLoss.of(criterion()).lostOrOverwritten()
         ? criterion().detail()
@@ -145,12 +196,19 @@ final class OutcomeScorer {
 
   private String reasonsForLoss() {
     if (attributesLosses()) {
-      return lostWrites.total() == 0 ? "" : "; " + lostWrites.describe();
+      return lostWrites.total() == 0 ? "" : "; " + lostWrites.describe(this::amountOf);
     }
     long excused = lostWrites.total() - lostWrites.counted();
     return excused == 0
         ? ""
         : "; %d existed only on failed or replaced servers and do not count".formatted(excused);
+  }
+
+  /** A sample of the traffic shows only the share of writes that the full traffic would lose. */
+  private String amountOf(long writes) {
+    return isSampled
+        ? Units.number(100 * fractionOfWrites(writes)) + "%"
+        : String.format(Locale.ROOT, "%,d", writes);
   }
 
   private boolean attributesLosses() {
@@ -208,8 +266,24 @@ final class OutcomeScorer {
     return violation.isPresent() ? RecoveryTracker.NEVER : recovery.resolvedNanos(incident);
   }
 
-  private long repairedNanos(DrillIncident incident) {
-    return violation.isPresent() ? RecoveryTracker.NEVER : recovery.repairedNanos(incident);
+  private long ownResolvedNanos(DrillIncident incident) {
+    return violation.isPresent()
+        ? RecoveryTracker.NEVER
+        : recovery.byFault().resolvedNanos(incident);
+  }
+
+  private long ownRepairedNanos(DrillIncident incident) {
+    return violation.isPresent()
+        ? RecoveryTracker.NEVER
+        : recovery.byFault().repairedNanos(incident);
+  }
+
+  private List<String> remainingOf(DrillIncident incident) {
+    if (violation.isPresent() || !recovery.byFault().areSeparate()) {
+      return remaining();
+    }
+    List<String> own = recovery.byFault().remaining(incident);
+    return own.isEmpty() ? List.of("its effects had been gone for less than 30 s") : own;
   }
 
   private List<String> remaining() {

@@ -3,6 +3,7 @@ package dev.skew.rehearse.drill;
 import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.measure.ResponseLog;
 import dev.skew.rehearse.scenario.ModelFeature;
+import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.StepRole;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.Onlooker;
@@ -49,6 +50,10 @@ class OutcomeScoring implements Scoring {
 
   AnswerKey answerKey(DrillIncident incident) {
     return AnswerKey.general(incident, incidents.locations());
+  }
+
+  Scenario scenario() {
+    return request.scenario();
   }
 
   ResponseClock clock(DrillIncident incident) {
@@ -104,6 +109,7 @@ class OutcomeScoring implements Scoring {
     return recovery == null ? List.of() : incidents.all().stream().map(this::toFault).toList();
   }
 
+  /** A fault can be claimed until the whole cluster has recovered, and for a while after that. */
   private HiddenFault toFault(DrillIncident incident) {
     long resolvedNanos = recovery().resolvedNanos(incident);
     AnswerKey key = answerKey(incident);
@@ -112,7 +118,7 @@ class OutcomeScoring implements Scoring {
         namesMistakes ? key.withNamedMistake(incident) : key,
         incidents.namedDiagnoses(incident),
         recovery().evidence().databasesHitBy(incident),
-        resolvedNanos,
+        recovery().byFault().resolvedNanos(incident),
         Math.max(resolvedNanos, incident.endedNanos()));
   }
 
@@ -125,7 +131,9 @@ class OutcomeScoring implements Scoring {
     List<Score.FaultScore> scores = new ArrayList<>();
     for (int i = 0; i < faults.size(); i++) {
       Grade detection = detection(scorer, faults.get(i), outcomes.clock(i));
-      scores.add(new Score.FaultScore(faults.get(i), detection, outcomes.resolution(i)));
+      Grade resolution = outcomes.resolution(i);
+      FaultEnding ending = outcomes.ending(i, faults.get(i));
+      scores.add(new Score.FaultScore(faults.get(i), detection, resolution, ending));
     }
     return scorer.score(
         scores, outcomes.dataLoss(), Optional.of(outcomes.outcome()), /* isOutageCharged= */ false);
@@ -191,12 +199,13 @@ class OutcomeScoring implements Scoring {
       return false;
     }
     List<HiddenFault> faults = faults();
-    for (HiddenFault fault : faults) {
+    for (int i = 0; i < faults.size(); i++) {
+      HiddenFault fault = faults.get(i);
       boolean isDetected =
           claims.stream()
               .anyMatch(claim -> claim.atNanos() < atNanos && fault.isDiagnosedBy(claim, faults));
       long graceNanos = isDetected ? CONFIRMATION_NANOS : fault.lookbackNanos();
-      if (atNanos - graceNanos < fault.resolvedNanos()) {
+      if (atNanos - graceNanos < tracker.resolvedNanos(incidents.all().get(i))) {
         return false;
       }
     }
@@ -237,7 +246,7 @@ class OutcomeScoring implements Scoring {
     long latestNanos = 0;
     for (DrillIncident each : incidents.all()) {
       latestNanos = Math.max(latestNanos, each.lastStartNanos() + UnattendedRun.HEALING_NANOS);
-      long repairedNanos = recovery().repairedNanos(each);
+      long repairedNanos = recovery().byFault().repairedNanos(each);
       if (repairedNanos != RecoveryTracker.NEVER) {
         latestNanos = Math.max(latestNanos, repairedNanos);
       }

@@ -4,20 +4,24 @@ import dev.skew.kernel.SimTime;
 import dev.skew.rehearse.measure.HealthSampler;
 import dev.skew.rehearse.measure.ResponseLog;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.rehearse.simulation.Omission;
 import dev.skew.rehearse.simulation.Onlooker;
 import dev.skew.rehearse.simulation.RecoveryProblem;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Records each second whether the cluster has problems, and finds when each fault was resolved. */
+/** Records each second whether the cluster has problems, and finds when all of it had recovered. */
 final class RecoveryTracker implements Onlooker {
 
   static final long NEVER = Long.MAX_VALUE;
@@ -26,7 +30,7 @@ final class RecoveryTracker implements Onlooker {
    * Requests are evaluated over windows of this length, which is also how long a recovery must
    * hold.
    */
-  private static final int WINDOW_SECONDS = second(HiddenFault.STABLE_NANOS);
+  static final int WINDOW_SECONDS = second(HiddenFault.STABLE_NANOS);
 
   private final DrillIncidents incidents;
   private final ClusterInspector inspector;
@@ -34,6 +38,8 @@ final class RecoveryTracker implements Onlooker {
   private final ActionRelevance relevance;
   private final HarmTracker harm;
   private final LossTracker losses;
+  private final FaultRecoveries byFault;
+  private final TicketOmissions tickets;
   private final Evidence evidence;
   private final Runnable afterSample;
   private final BitSet impaired = new BitSet(); // by second
@@ -60,6 +66,8 @@ final class RecoveryTracker implements Onlooker {
             responses,
             evidence::justifiesRollback);
     this.losses = new LossTracker(cluster, incidents, inspector, harm);
+    this.byFault = new FaultRecoveries(this, cluster, incidents, responses);
+    this.tickets = new TicketOmissions(cluster, incidents);
   }
 
   static int second(long nanos) {
@@ -102,11 +110,13 @@ final class RecoveryTracker implements Onlooker {
   public void look(long atNanos) {
     nowSecond = second(atNanos);
     if (isStarted) {
-      problems = inspector.problems(atNanos);
+      List<Finding> findings = inspector.findings(atNanos);
+      problems = findings.stream().map(Finding::problem).toList();
       impaired.set(nowSecond, !problems.isEmpty());
       harm.onSecond(nowSecond, problems);
       harm.onAftereffects(inspector.damageOf(harm.changedServers()));
       losses.onSecond(atNanos, problems);
+      byFault.onSecond(nowSecond, findings);
       afterSample.run();
     }
     evidence.onSecond(atNanos, problems);
@@ -157,6 +167,17 @@ final class RecoveryTracker implements Onlooker {
     return losses;
   }
 
+  FaultRecoveries byFault() {
+    return byFault;
+  }
+
+  /** The steps that the responders have left out, in time order. */
+  List<Omission> omissions() {
+    return Stream.concat(inspector.omissions().stream(), tickets.all().stream())
+        .sorted(Comparator.comparingLong(Omission::atNanos))
+        .toList();
+  }
+
   Evidence evidence() {
     return evidence;
   }
@@ -172,16 +193,21 @@ final class RecoveryTracker implements Onlooker {
 
   /** Descriptions of the current problems and failing requests. */
   List<String> remaining() {
+    return remaining(problems, role -> true);
+  }
+
+  /** Descriptions of some problems, and of the failing requests and losses of some systems. */
+  List<String> remaining(List<RecoveryProblem> selected, Predicate<String> isRoleSelected) {
     List<String> all = new ArrayList<>();
     for (ResponseLog.Count each : responses.counts(nowSecond - WINDOW_SECONDS, nowSecond)) {
-      if (each.successRatio() < HealthSampler.HEALTHY_RATIO) {
+      if (each.successRatio() < HealthSampler.HEALTHY_RATIO && isRoleSelected.test(each.role())) {
         all.add(
-            "%d of %d %s requests in the last %d s failed or took over 1 s"
-                .formatted(each.failed(), each.total(), each.role(), WINDOW_SECONDS));
+            "%s %s requests in the last %d s failed or took over 1 s"
+                .formatted(each.inWords(), each.role(), WINDOW_SECONDS));
       }
     }
-    problems.stream().map(RecoveryProblem::text).distinct().forEach(all::add);
-    all.addAll(losses.remaining(nowSecond));
+    selected.stream().map(RecoveryProblem::text).distinct().forEach(all::add);
+    all.addAll(losses.remaining(nowSecond, isRoleSelected));
     return all;
   }
 
@@ -262,6 +288,9 @@ final class RecoveryTracker implements Onlooker {
 
   @Override
   public long estimatedBytes() {
-    return responses.estimatedBytes() + impaired.size() / 4 + losses.estimatedBytes();
+    return responses.estimatedBytes()
+        + impaired.size() / 4
+        + losses.estimatedBytes()
+        + byFault.estimatedBytes();
   }
 }

@@ -68,8 +68,14 @@ public record Score(
     return medal.label() + (isAssisted ? " (assisted)" : "");
   }
 
-  /** The grades for one fault. */
-  public record FaultScore(HiddenFault fault, Grade detection, Grade resolution) {}
+  /** The grades for one fault, and what became of it. */
+  public record FaultScore(
+      HiddenFault fault, Grade detection, Grade resolution, FaultEnding ending) {
+
+    FaultScore(HiddenFault fault, Grade detection, Grade resolution) {
+      this(fault, detection, resolution, FaultEnding.impliedBy(fault, resolution));
+    }
+  }
 
   /**
    * A claim, and whether it was true when it was made.

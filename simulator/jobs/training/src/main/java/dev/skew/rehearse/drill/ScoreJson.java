@@ -1,6 +1,7 @@
 package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.text.JsonObject;
+import dev.skew.rehearse.simulation.Omission;
 import java.util.List;
 
 /** Writes a score as JSON. Times are in seconds since the start of the run, or null for never. */
@@ -18,6 +19,9 @@ public final class ScoreJson {
           writeFault(out, each.fault());
           writeGrade(out.putObject("detection"), each.detection());
           writeGrade(out.putObject("resolution"), each.resolution());
+          out.put("ending", each.ending().kind().label())
+              .putUnlessEmpty("remaining", each.ending().remaining())
+              .putUnlessEmpty("repair", each.ending().repair());
         });
     json.putObject("calm", score.noFaultDiagnosis(), ScoreJson::writeGrade)
         .putObject("dataLoss", score.dataLoss(), ScoreJson::writeGrade);
@@ -62,6 +66,9 @@ public final class ScoreJson {
                 json.putRounded("timeToPage", each.seconds())
                     .put("pagedBy", each.alert().isEmpty() ? null : each.alert()));
     outcome.lostWrites().ifPresent(each -> writeLostWrites(json.putObject("lostWrites"), each));
+    if (!outcome.omissions().isEmpty()) {
+      json.putObjects("omissions", outcome.omissions(), ScoreJson::writeOmission);
+    }
     Harm harm = outcome.harm();
     writeGrade(json.putObject("harm"), harm.mark())
         .put("failedRequests", harm.failedRequests())
@@ -70,6 +77,14 @@ public final class ScoreJson {
         .put("wrongEscalations", harm.wrongEscalations())
         .put("unneededChanges", harm.unneededChanges())
         .put("damage", harm.damage());
+  }
+
+  public static void writeOmission(JsonObject json, Omission omission) {
+    json.put("kind", omission.kind().label())
+        .put("entry", omission.entry())
+        .putRounded("at", omission.atNanos() / 1e9)
+        .put("text", omission.text())
+        .put("command", omission.command());
   }
 
   private static void writeLostWrites(JsonObject json, LostWrites lost) {

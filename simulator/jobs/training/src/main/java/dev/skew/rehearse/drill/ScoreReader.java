@@ -2,6 +2,8 @@ package dev.skew.rehearse.drill;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.simulation.Omission;
 import dev.skew.world.fault.spi.FaultClass;
 import dev.skew.world.fault.spi.FaultTypes;
 import java.util.ArrayList;
@@ -104,7 +106,17 @@ public final class ScoreReader {
             : Optional.empty(),
         score.has("lostWrites")
             ? Optional.of(lostWrites(score.path("lostWrites")))
-            : Optional.empty());
+            : Optional.empty(),
+        score.path("omissions").valueStream().map(ScoreReader::omission).toList());
+  }
+
+  private static Omission omission(JsonNode json) {
+    return new Omission(
+        Keyword.find(Omission.Kind.values(), json.path("kind").asText()).orElseThrow(),
+        json.path("entry").asText(),
+        nanos(json.path("at")),
+        json.path("text").asText(),
+        json.path("command").asText());
   }
 
   private static LostWrites lostWrites(JsonNode json) {
@@ -138,8 +150,15 @@ public final class ScoreReader {
             nanos(json.path("resolved")),
             nanos(json.path("resolved")),
             HiddenFault.LOOKBACK_NANOS);
-    return new Score.FaultScore(
-        fault, grade(json.path("detection")), grade(json.path("resolution")));
+    Grade resolution = grade(json.path("resolution"));
+    FaultEnding ending =
+        Keyword.find(FaultEnding.Kind.values(), json.path("ending").asText())
+            .map(
+                kind ->
+                    new FaultEnding(
+                        kind, strings(json.path("remaining")), json.path("repair").asText()))
+            .orElseGet(() -> FaultEnding.impliedBy(fault, resolution));
+    return new Score.FaultScore(fault, grade(json.path("detection")), resolution, ending);
   }
 
   private static Score.CheckedClaim claim(JsonNode json) {

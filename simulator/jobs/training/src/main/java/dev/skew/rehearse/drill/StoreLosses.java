@@ -176,6 +176,10 @@ final class StoreLosses implements LedgerListener {
     return counts;
   }
 
+  String role() {
+    return store.role();
+  }
+
   LossPeriods losing() {
     return losing;
   }

@@ -83,7 +83,7 @@ record UnattendedRun(
 
   private static FaultOutcome outcome(
       DrillIncident incident, List<DrillIncident> all, RecoveryTracker recovery) {
-    long repairedNanos = recovery.repairedNanos(incident);
+    long repairedNanos = recovery.byFault().repairedNanos(incident);
     if (repairedNanos != RecoveryTracker.NEVER) {
       return new FaultOutcome(
           incident.line(),

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * What the requests of users met in the last seconds. Wrong answers, such as stale reads, and late
- * background work are not measured.
+ * background work are not measured. The counts of a sample are scaled to the full traffic.
  *
  * @param failed the requests that failed or took over a second
  * @param total the requests to the worst affected system, or to all systems if none is affected
@@ -38,11 +38,12 @@ public record UserImpact(Level level, long failed, long total, int seconds) {
     if (worst.isPresent()) {
       ResponseLog.Count count = worst.get();
       Level level = count.failed() >= MAJOR_FRACTION * count.total() ? Level.MAJOR : Level.PARTIAL;
-      return Optional.of(new UserImpact(level, count.failed(), count.total(), seconds));
+      return Optional.of(new UserImpact(level, count.scaledFailed(), count.scaledTotal(), seconds));
     }
-    long total = counts.stream().mapToLong(ResponseLog.Count::total).sum();
-    long failed = counts.stream().mapToLong(ResponseLog.Count::failed).sum();
-    return total < MIN_FAILURES || counts.stream().anyMatch(UserImpact::isUnhealthy)
+    long simulated = counts.stream().mapToLong(ResponseLog.Count::total).sum();
+    long total = counts.stream().mapToLong(ResponseLog.Count::scaledTotal).sum();
+    long failed = counts.stream().mapToLong(ResponseLog.Count::scaledFailed).sum();
+    return simulated < MIN_FAILURES || counts.stream().anyMatch(UserImpact::isUnhealthy)
         ? Optional.empty()
         : Optional.of(new UserImpact(Level.NONE, failed, total, seconds));
   }

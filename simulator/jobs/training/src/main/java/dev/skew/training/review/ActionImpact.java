@@ -5,7 +5,10 @@ import dev.skew.rehearse.drill.DrillMonitor;
 import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.Score.CategoryGrade;
+import dev.skew.rehearse.measure.ResponseLog;
 import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.scenario.Measure;
+import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.simulation.Listeners;
 import dev.skew.rehearse.simulation.Report;
 import dev.skew.rehearse.simulation.RunRequest;
@@ -95,7 +98,10 @@ public record ActionImpact(
                 action,
                 medals(score.earned(), Score.of(monitor, other, reducedLog).earned()),
                 measures(
-                    report, other, served.possibleGainsOver(servedWithout, action.atNanos()))));
+                    report,
+                    other,
+                    served.possibleGainsOver(servedWithout, action.atNanos()),
+                    ResponseLog.isScaled(request.scenario()))));
       }
     }
     return impacts;
@@ -135,15 +141,24 @@ public record ActionImpact(
     return differences;
   }
 
-  /** The action has helped if a measure is worse without it, which needs evidence. */
+  /**
+   * The action has helped if a measure is worse without it, which needs evidence.
+   *
+   * @param isSampled whether counts would be those of a sample of the traffic, and are left out
+   */
   private static List<MeasureDifference> measures(
-      Report with, Report without, Predicate<String> canHelp) {
+      Report with, Report without, Predicate<String> canHelp, boolean isSampled) {
     return MeasureDifference.between(with, without, measure -> true).stream()
         .filter(each -> canHelp.test(each.name()) || each.change() != Change.WORSE)
+        .filter(each -> !isSampled || !isCount(each.name()))
         .filter(MeasureDifference::isNotable)
         .filter(each -> each.change() != Change.OTHER)
         .sorted(Comparator.comparingDouble(MeasureDifference::relativeSize).reversed())
         .limit(MAX_MEASURES)
         .toList();
+  }
+
+  private static boolean isCount(String measure) {
+    return MeasureType.labelled(measure).filter(it -> it.unit() == Measure.Unit.COUNT).isPresent();
   }
 }

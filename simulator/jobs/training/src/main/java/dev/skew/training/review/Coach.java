@@ -1,6 +1,7 @@
 package dev.skew.training.review;
 
 import dev.skew.rehearse.drill.Communication;
+import dev.skew.rehearse.drill.FaultEnding;
 import dev.skew.rehearse.drill.Grade;
 import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Remark;
@@ -26,6 +27,8 @@ final class Coach {
   /** At least one piece. The worst grade comes first, and what no medal depends on comes last. */
   static List<Advice> adviceOn(Score score) {
     List<Advice> all = new ArrayList<>(onGrades(score));
+    ReviewText.omissions(score)
+        .forEach(each -> all.add(new Advice(Topic.PROCEDURE, each.text(), each.command())));
     all.addAll(onCommunication(score.communication()));
     if (score.isAssisted() && score.medal() != Medal.FAIL) {
       all.add(
@@ -67,16 +70,31 @@ final class Coach {
   }
 
   private static Advice onResolution(Score.FaultScore scored, Score score) {
-    List<String> remaining = ReviewText.remaining(score);
-    if (scored.fault().isResolved() || remaining.isEmpty()) {
-      return quoting(
-          Topic.RESOLUTION,
-          "Repair %s sooner".formatted(FaultText.name(scored.fault())),
-          scored.resolution());
+    String fault = FaultText.name(scored.fault());
+    return switch (scored.ending().kind()) {
+      case REPAIRED ->
+          quoting(Topic.RESOLUTION, "Repair %s sooner".formatted(fault), scored.resolution());
+      case HEALED ->
+          quoting(Topic.RESOLUTION, "Repair %s yourself".formatted(fault), scored.resolution());
+      case UNRESOLVED -> onUnresolved(scored, ReviewText.remaining(score));
+    };
+  }
+
+  /**
+   * @param remaining all that was wrong at the end, which an older score has not divided by fault
+   */
+  private static Advice onUnresolved(Score.FaultScore scored, List<String> remaining) {
+    String fault = FaultText.name(scored.fault());
+    FaultEnding ending = scored.ending();
+    if (!ending.repair().isEmpty()) {
+      return new Advice(Topic.RESOLUTION, "Repair %s: %s.".formatted(fault, ending.repair()));
     }
-    return new Advice(
-        Topic.RESOLUTION,
-        "Finish the repair. At the end, %s.".formatted(String.join("; ", remaining)));
+    List<String> left = ending.remaining().isEmpty() ? remaining : ending.remaining();
+    return left.isEmpty()
+        ? quoting(Topic.RESOLUTION, "Repair " + fault, scored.resolution())
+        : new Advice(
+            Topic.RESOLUTION,
+            "Finish the repair. At the end, %s.".formatted(String.join("; ", left)));
   }
 
   private static Graded onHarm(Grade harm, Medal overall) {

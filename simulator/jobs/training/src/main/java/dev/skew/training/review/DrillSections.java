@@ -44,14 +44,15 @@ final class DrillSections {
   }
 
   static Section moreAdvice(Lead lead) {
-    List<Items.Item> items = lead.moreAdvice().stream().map(DrillSections::item).toList();
+    List<Items.Item> items =
+        lead.moreAdvice().stream().map(each -> item(each.text(), each.command())).toList();
     return Section.of("More advice", new Items(Items.Style.BULLETS, items));
   }
 
-  private static Items.Item item(Advice advice) {
-    List<Text> command =
-        advice.command().isEmpty() ? List.of() : List.of(Text.code(advice.command()));
-    return new Items.Item(Text.of(advice.text()), command);
+  /** A sentence, with a command below it if there is one. */
+  static Items.Item item(String text, String command) {
+    return new Items.Item(
+        Text.of(text), command.isEmpty() ? List.of() : List.of(Text.code(command)));
   }
 
   /** When users were first told, and each status update beside what was true. */

@@ -1,13 +1,12 @@
 package dev.skew.training.review;
 
 import dev.skew.kernel.text.Listing;
-import dev.skew.rehearse.drill.DrillOutcome;
+import dev.skew.rehearse.drill.FaultEnding;
 import dev.skew.rehearse.drill.HiddenFault;
-import dev.skew.rehearse.drill.LossReason;
-import dev.skew.rehearse.drill.Medal;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.meter.Sentences;
-import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.rehearse.meter.Units;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -32,7 +31,8 @@ final class FaultText {
     }
     if (faults.size() == 1) {
       HiddenFault only = faults.get(0);
-      return "%s (%s).".formatted(name(only), FaultGrammar.inWords(only.command(), List.of()));
+      String meaning = only.what().description();
+      return name(only) + (meaning.isEmpty() ? "." : " (" + meaning + ").");
     }
     return faults.stream()
         .map(FaultText::name)
@@ -47,25 +47,29 @@ final class FaultText {
     }
     long detected =
         score.faults().stream().filter(each -> Double.isFinite(each.detection().value())).count();
-    long healed = score.faults().stream().filter(each -> hasHealed(each, score)).count();
-    long resolved =
-        score.faults().stream()
-            .filter(each -> each.fault().isResolved() && each.resolution().medal() != Medal.NONE)
-            .count();
-    return "%s: %d detected, %d resolved%s."
+    List<HiddenFault> repaired = endedAs(FaultEnding.Kind.REPAIRED, score);
+    int healed = endedAs(FaultEnding.Kind.HEALED, score).size();
+    return "%s: %d detected, %d resolved%s%s."
         .formatted(
             Sentences.count(score.faults().size(), "fault"),
             detected,
-            resolved,
+            repaired.size(),
+            score.faults().size() == 1 || repaired.isEmpty() ? "" : " (" + times(repaired) + ")",
             healed == 0 ? "" : ", " + healed + " healed without intervention");
   }
 
-  /** A resolution is also left unscored if only the aftereffects of a repaired fault remain. */
-  private static boolean hasHealed(Score.FaultScore fault, Score score) {
-    boolean outlastsRepair =
-        !fault.fault().isResolved()
-            && score.outcome().flatMap(DrillOutcome::lostWrites).stream()
-                .anyMatch(lost -> lost.byReason().containsKey(LossReason.AFTEREFFECT));
-    return fault.resolution().medal() == Medal.NONE && !outlastsRepair;
+  static List<HiddenFault> endedAs(FaultEnding.Kind kind, Score score) {
+    return score.faults().stream()
+        .filter(each -> each.ending().kind() == kind)
+        .map(Score.FaultScore::fault)
+        .toList();
+  }
+
+  /** When some faults were resolved, such as "ntp-stopped at 2:13, lying-node at 2:20". */
+  static String times(List<HiddenFault> resolved) {
+    return resolved.stream()
+        .sorted(Comparator.comparingLong(HiddenFault::resolvedNanos))
+        .map(each -> each.what().label() + " at " + Units.stopwatch(each.resolvedNanos()))
+        .collect(Collectors.joining(", "));
   }
 }

@@ -83,8 +83,7 @@ record ImpactFinder(
         from * SimTime.SECOND,
         isOver ? to * SimTime.SECOND : endNanos,
         isOver,
-        worst.failed(),
-        worst.total(),
+        worst,
         shifts(episode));
   }
 

@@ -96,6 +96,7 @@ public record Postmortem(
             : resolvedNanos(review)
                 .map(at -> "The incident was resolved at %s.".formatted(Units.stopwatch(at)))
                 .orElse("The incident was not resolved when the record ended."));
+    recoveries(review).ifPresent(all::add);
     review
         .observations()
         .stoppedNanos()
@@ -107,13 +108,23 @@ public record Postmortem(
     return all;
   }
 
+  /** With several faults, when the system recovered from each. */
+  private static Optional<String> recoveries(Review review) {
+    List<HiddenFault> resolved = faults(review).filter(HiddenFault::isResolved).toList();
+    int count = review.score().faults().size();
+    return count == 1 || resolved.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The system recovered from %d of %d faults: %s."
+                .formatted(resolved.size(), count, FaultText.times(resolved)));
+  }
+
   private static String describe(ImpactPeriod period) {
-    return "Users were affected from %s to %s: %d of %d requests (%d%%) failed or took over 1 s."
+    return "Users were affected from %s to %s: %s requests (%d%%) failed or took over 1 s."
         .formatted(
             Units.stopwatch(period.fromNanos()),
             period.isOver() ? Units.stopwatch(period.toNanos()) : "the end of the record",
-            period.failed(),
-            period.total(),
+            period.requests().inWords(),
             period.percent());
   }
 

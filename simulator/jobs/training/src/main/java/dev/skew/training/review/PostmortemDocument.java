@@ -37,6 +37,7 @@ public final class PostmortemDocument {
         Paragraph.onlyIf(!responders.isEmpty(), "Responders: " + responders),
         Section.of("Summary", Items.of(postmortem.summary())),
         DrillSections.remaining(review.score()),
+        omissions(review),
         // The account describes a repair that this team may not have made.
         DrillSections.explanation("The cause and its reference repair", review.explanation()),
         Section.of("Timeline", timeline(postmortem)),
@@ -46,6 +47,14 @@ public final class PostmortemDocument {
             "Action items",
             Paragraph.of("Add what the team decides to change, each with an owner and a date.")),
         ReviewDocument.footer(review));
+  }
+
+  private static Section omissions(Review review) {
+    List<Items.Item> items =
+        ReviewText.omissions(review.score()).stream()
+            .map(each -> DrillSections.item(each.text(), each.command()))
+            .toList();
+    return Section.of("Steps left out", new Items(Items.Style.BULLETS, items));
   }
 
   private static Items questions(Postmortem postmortem) {

@@ -2,6 +2,7 @@ package dev.skew.training.review;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.JsonText;
+import dev.skew.rehearse.drill.ScoreJson;
 
 /** Writes a postmortem as JSON. Times are in seconds since the start of the run. */
 public final class PostmortemJson {
@@ -23,6 +24,7 @@ public final class PostmortemJson {
         .put("explanation", review.explanation())
         .put("stakeholderNotes", review.score().communication().stakeholderNotes())
         .put("remaining", ReviewText.remaining(review.score()))
+        .putObjects("omissions", ReviewText.omissions(review.score()), ScoreJson::writeOmission)
         .putObjects("timeline", postmortem.timeline(), PostmortemJson::writeEntry)
         .putObjects("marks", postmortem.marks(), PostmortemJson::writeMark);
   }

@@ -8,6 +8,7 @@ import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.meter.Units;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
+import dev.skew.rehearse.simulation.Omission;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.rehearse.whatif.MeasureDifference;
 import dev.skew.world.fault.FaultCommand;
@@ -85,6 +86,10 @@ final class ReviewText {
         .map(each -> new Review.Event(each.atNanos(), each.shownAs(), each.words()))
         .distinct()
         .toList();
+  }
+
+  static List<Omission> omissions(Score score) {
+    return score.outcome().map(DrillOutcome::omissions).orElse(List.of());
   }
 
   static List<String> remaining(Score score) {

@@ -91,13 +91,14 @@ class ResolutionTest {
           10s node pause --nodes web-0               | 12s | ''                                 | FAIL
           10s service fail --service web             | 12s | ''                                 | FAIL
           10s node crash --kind kill --nodes web-0   | 60s | 15s chaos unit start --nodes web-0 | GOLD
-          10s node crash --kind kill --nodes web-0   | 40s | 15s chaos unit start --nodes web-0 | FAIL
+          10s node crash --kind kill --nodes web-0   | 40s | 15s chaos unit start --nodes web-0 | GOLD
+          10s node crash --kind kill --nodes web-0   | 40s | 45s chaos unit start --nodes web-0 | FAIL
           """)
-  void aLastingFaultDoesNotFailOneThatHealsOrWasResolvedBeforeIt(
+  void aLastingFaultDoesNotFailOneThatHealsOrHasStayedRepaired(
       String first, String lastingFrom, String script, Medal medal) throws Exception {
     String timeline = first + "; " + lastingFrom + " node pause --nodes search-0";
 
-    assertThat(play(scenario(SHOP, timeline), script, 70).score().faults())
+    assertThat(play(scenario(SHOP + USERS, timeline), script, 70).score().faults())
         .extracting(each -> each.resolution().medal())
         .containsExactly(medal, Medal.FAIL);
   }

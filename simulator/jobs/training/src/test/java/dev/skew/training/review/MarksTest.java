@@ -3,6 +3,7 @@ package dev.skew.training.review;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.measure.ResponseLog;
 import dev.skew.training.room.Room;
 import dev.skew.world.fault.spi.FaultType;
 import java.util.List;
@@ -83,7 +84,8 @@ class MarksTest {
   }
 
   private static ImpactPeriod impactUntil(int minute) {
-    return new ImpactPeriod(0, minutes(minute), true, 10, 10, List.of());
+    return new ImpactPeriod(
+        0, minutes(minute), true, new ResponseLog.Count("etcd", 10, 10), List.of());
   }
 
   private static List<String> conflicts(Change... changes) {
