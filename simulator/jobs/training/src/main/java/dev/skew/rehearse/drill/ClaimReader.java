@@ -130,15 +130,16 @@ public final class ClaimReader {
     }
     List<String> problems = new ArrayList<>();
     TreeSet<String> nodes = new TreeSet<>();
-    List<String> named = tokens.subList(1, tokens.size());
+    int classWords = namesClassInTwoWords(tokens) ? 2 : 1;
+    List<String> named = tokens.subList(classWords, tokens.size());
     for (String word : named) {
-      List<String> resolved = locations.resolveClaimed(word);
-      if (resolved.isEmpty() && !Components.SHARED.containsKey(word)) {
+      if (!isComponent(word)) {
         problems.add(unknown(word));
       }
-      nodes.addAll(resolved);
+      nodes.addAll(locations.resolveClaimed(word));
     }
-    FaultClass faultClass = parseFaultClass(tokens.get(0), problems);
+    FaultClass faultClass =
+        parseFaultClass(String.join(" ", tokens.subList(0, classWords)), problems);
     if (faultClass == null && tokens.size() > 1 && problems.isEmpty()) {
       problems.add("\"claim nothing\" takes no nodes; remove them or name a fault class");
     }
@@ -155,6 +156,21 @@ public final class ClaimReader {
         faultClass,
         List.copyOf(nodes),
         List.copyOf(keepsNames ? new TreeSet<>(named) : nodes));
+  }
+
+  /** Whether a claim begins as {@code disk full} does, where its second word is not a node. */
+  private boolean namesClassInTwoWords(List<String> tokens) {
+    if (tokens.size() < 2 || tokens.get(0).equals(NOTHING) || isComponent(tokens.get(1))) {
+      return false;
+    }
+    return FaultTypes.classNamed(tokens.get(0) + "-" + tokens.get(1)).isPresent()
+        || (FaultTypes.classNamed(tokens.get(0)).isEmpty()
+            && !isComponent(tokens.get(0))
+            && new NearClasses().isTerm(tokens.get(1)));
+  }
+
+  private boolean isComponent(String word) {
+    return !locations.resolveClaimed(word).isEmpty() || Components.SHARED.containsKey(word);
   }
 
   /** Confirms a claim, and says if its class can be a symptom. It does not depend on the faults. */
@@ -210,17 +226,20 @@ public final class ClaimReader {
     }
     Optional<FaultClass> known = FaultTypes.classNamed(word);
     if (known.isEmpty() && !word.equals(NOTHING)) {
-      List<String> labels =
-          new ArrayList<>(FaultTypes.classes().stream().map(FaultClass::label).toList());
-      labels.add(NOTHING);
-      problems.add(
-          "unknown fault class \""
-              + word
-              + "\""
-              + (locations.resolveClaimed(word).isEmpty()
-                  ? Suggestions.hint(word, labels) + " (man claim describes the classes)"
-                  : "; claim --for %s lists what can be wrong with it".formatted(word)));
+      problems.add("unknown fault class \"%s\"%s".formatted(word, advice(word)));
     }
     return known.orElse(null);
+  }
+
+  private String advice(String unknownClass) {
+    if (!locations.resolveClaimed(unknownClass).isEmpty()) {
+      return "; claim --for %s lists what can be wrong with it".formatted(unknownClass);
+    }
+    List<String> meant =
+        Suggestions.closest(unknownClass, List.of(NOTHING))
+            .map(List::of)
+            .orElseGet(() -> new NearClasses().meantBy(unknownClass));
+    return (meant.isEmpty() ? "" : "; did you mean %s?".formatted(String.join(" or ", meant)))
+        + " (man claim describes the classes)";
   }
 }
