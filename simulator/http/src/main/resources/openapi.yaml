@@ -2152,6 +2152,7 @@ paths:
                 required: [id]
                 properties:
                   id: { $ref: "#/components/schemas/Id" }
+                  resumed: { type: boolean, description: Whether the trainee returns to an unfinished sandbox. }
         "400": { $ref: "#/components/responses/BadRequest" }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }

@@ -83,6 +83,26 @@ class TeamCommandsIT {
   }
 
   @Test
+  void aLessonContinuesOnTheServerUnlessItIsRestarted() {
+    String token = server.person("eve", "trainee");
+    assertThat(learn(token, "date\nnext\n").err()).contains("at step 2 with");
+
+    assertThat(learn(token, "").out()).containsSubsequence("where you left off", "Step 2 of");
+    assertThat(learn(token, "", "--restart").out())
+        .contains("Step 1 of")
+        .doesNotContain("left off");
+  }
+
+  private Answer learn(String token, String input, String... options) {
+    Stream<String> words =
+        Stream.of(
+            "learn", "small", "--server", server.server().uri("/").toString(), "--token", token);
+    return Terminal.real()
+        .piped(input)
+        .type(Stream.concat(words, Stream.of(options)).toArray(String[]::new));
+  }
+
+  @Test
   void trainReplacesAnUnfinishedAttemptOnlyWithAbandon() {
     String token = server.person("cat", "trainee");
     String attempt = server.attempt(token);

@@ -192,7 +192,7 @@ public final class ConnectCommand extends CliCommand {
 
   private @Nullable Debrief playOnServer(Connection connection) throws IOException {
     RemoteSandbox server = remote.openServer(console);
-    RemoteTraining training = new RemoteTraining(server, trainee.abandons(), step);
+    RemoteTraining training = new RemoteTraining(server, trainee.abandons(), step, console);
     if (target != null && !training.syllabus().names().contains(target) && isScenario(target)) {
       return playScenario(connection, server, Path.of(target), Hosting.SHARED);
     }
@@ -222,7 +222,7 @@ public final class ConnectCommand extends CliCommand {
         new AttemptRequest(request.trainee(), null, isSurprise, assignment.seed());
     try (PrivateServer server = new PrivateServer(onlyChosen, services.version())) {
       RemoteSandbox sandbox =
-          new RemoteTraining(server.client(), false, step).start(hosted).sandbox();
+          new RemoteTraining(server.client(), false, step, console).start(hosted).sandbox();
       Debrief debrief = connection.play(sandbox, Optional.empty(), step, LocalTraining.ABANDONED);
       if (debrief != null) {
         local.record(request, assignment, debrief);

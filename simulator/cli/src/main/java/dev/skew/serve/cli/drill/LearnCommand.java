@@ -4,12 +4,14 @@ import dev.skew.kernel.text.ControlCharacters;
 import dev.skew.kernel.text.Paint;
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.CliCommand;
 import dev.skew.serve.cli.console.ExitCode;
 import dev.skew.serve.cli.help.Example;
 import dev.skew.serve.cli.server.ServerOption;
 import dev.skew.training.course.Course;
 import dev.skew.training.input.CourseReader;
+import dev.skew.training.lesson.LessonMove;
 import dev.skew.training.lesson.LessonText;
 import dev.skew.training.lesson.Outline;
 import dev.skew.training.live.Training;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Parameters;
       "Take a guided on-call lesson, without a time limit or a score.",
       "",
       "A lesson is a few short steps on a simulated system, in this terminal. It needs no"
-          + " server. Exits with 0 if you finish it. Then practice it in its drill, with skew "
+          + " server. An unfinished lesson continues where you left it. Exits with 0 if you finish"
+          + " it. Then practice it in its drill, with skew "
           + "train. See docs/training/lessons.md."
     })
 @Example(purpose = "Take your next lesson", line = "skew learn")
@@ -53,6 +56,9 @@ public final class LearnCommand extends CliCommand {
 
   @Option(names = "--list", description = "List the lessons and their drills, with your progress.")
   private boolean showsList;
+
+  @Option(names = "--restart", description = "Start an unfinished lesson again from step 1.")
+  private boolean startsAgain;
 
   @Mixin private ServerOption server = new ServerOption();
 
@@ -75,12 +81,6 @@ public final class LearnCommand extends CliCommand {
       return ExitCode.MET;
     }
     if (!play(training, progress.trainee(), chosen.get())) {
-      console
-          .err()
-          .println(
-              server.isGiven()
-                  ? "The lesson is not finished. The server keeps your place."
-                  : "The lesson is not finished, and starts from its first step next time.");
       return ExitCode.FAILED;
     }
     printNext(course, training.progress(progress.trainee()));
@@ -93,7 +93,7 @@ public final class LearnCommand extends CliCommand {
           "a server has its own course; pass --course to skew serve instead");
     }
     if (server.isGiven()) {
-      return new RemoteTraining(server.open(console), /* mayAbandon= */ false, null);
+      return new RemoteTraining(server.open(console), /* mayAbandon= */ false, null, console);
     }
     server.validate();
     Course course =
@@ -118,11 +118,34 @@ public final class LearnCommand extends CliCommand {
     console.paragraph(LessonSession.COMMANDS);
     console.println("Take your time: the system stands still between your commands.");
     try (Training.OpenLesson lesson = training.startLesson(learner, outline.name())) {
+      if (lesson.isResumed() && startsAgain) {
+        lesson.move(LessonMove.back(1));
+      } else if (lesson.isResumed()) {
+        console.println("You continue where you left off. To start again, type back 1.");
+      }
       LessonSession session = new LessonSession(lesson);
       console.println(session.currentStep());
       SessionInput.run(session, console);
+      if (!session.isFinished()) {
+        console.err().println(farewell(lesson, outline, session.step()));
+      }
       return session.isFinished();
     }
+  }
+
+  private String farewell(Training.OpenLesson lesson, Outline outline, int step) {
+    if (!lesson.keepsPlace()) {
+      return "The lesson is not finished, and your place in it could not be stored.";
+    }
+    return "The lesson is not finished. %sContinue at step %d with: %s learn %s%s%s%s"
+        .formatted(
+            server.isGiven() ? "The server keeps your place until you start another lesson.\n" : "",
+            step,
+            services.program(),
+            outline.name(),
+            directory == null ? "" : " --course " + DisplayText.quoted(directory.toString()),
+            trainee.arguments(),
+            server.argument());
   }
 
   private void list(Syllabus course, Progress progress) {

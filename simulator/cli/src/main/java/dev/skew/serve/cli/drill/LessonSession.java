@@ -43,6 +43,10 @@ final class LessonSession implements Session {
     return LessonText.step(shown);
   }
 
+  int step() {
+    return shown.step();
+  }
+
   boolean isFinished() {
     return shown.stage() == Stage.FINISHED;
   }

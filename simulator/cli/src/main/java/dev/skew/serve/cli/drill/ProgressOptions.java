@@ -1,6 +1,7 @@
 package dev.skew.serve.cli.drill;
 
 import dev.skew.runs.input.BadInputException;
+import dev.skew.runs.result.DisplayText;
 import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.console.Services;
 import dev.skew.training.course.Course;
@@ -34,6 +35,12 @@ class ProgressOptions {
     if (file != null && isOnServer) {
       throw new BadInputException("--progress cannot be used with --server");
     }
+  }
+
+  /** The given options, each after a space, for a command that continues this one. */
+  String arguments() {
+    return (trainee == null ? "" : " --trainee " + DisplayText.quoted(trainee))
+        + (file == null ? "" : " --progress " + DisplayText.quoted(file.toString()));
   }
 
   boolean isNamed() {

@@ -11,9 +11,11 @@ import java.util.Map;
 final class RemoteLesson implements Training.OpenLesson {
 
   private final RemoteSandbox sandbox;
+  private final boolean isResumed;
   private volatile RemoteShell shell;
 
-  RemoteLesson(RemoteSandbox sandbox) {
+  RemoteLesson(RemoteSandbox sandbox, boolean isResumed) {
+    this.isResumed = isResumed;
     this.sandbox = sandbox;
     this.shell = new RemoteShell(sandbox);
   }
@@ -21,6 +23,16 @@ final class RemoteLesson implements Training.OpenLesson {
   @Override
   public Session shell() {
     return shell;
+  }
+
+  @Override
+  public boolean isResumed() {
+    return isResumed;
+  }
+
+  @Override
+  public boolean keepsPlace() {
+    return true;
   }
 
   @Override

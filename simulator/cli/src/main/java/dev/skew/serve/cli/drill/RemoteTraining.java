@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.rehearse.drill.Score;
 import dev.skew.rehearse.drill.ScoreReader;
 import dev.skew.runs.input.BadInputException;
+import dev.skew.serve.cli.console.Console;
 import dev.skew.serve.cli.server.RemoteSandbox;
 import dev.skew.serve.people.People;
 import dev.skew.training.debrief.StoredDebrief;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param mayAbandon whether a new drill may replace the person's unfinished one
  * @param step the virtual time that a command costs; null for real time
  */
-record RemoteTraining(RemoteSandbox server, boolean mayAbandon, @Nullable String step)
+record RemoteTraining(
+    RemoteSandbox server, boolean mayAbandon, @Nullable String step, Console console)
     implements Training {
 
   @Override
@@ -101,8 +103,8 @@ record RemoteTraining(RemoteSandbox server, boolean mayAbandon, @Nullable String
   @Override
   public Hosted start(AttemptRequest request) {
     boolean isOwn = person().filter(request.trainee()::equals).isPresent();
-    if (isOwn && !mayAbandon) {
-      requireNoUnfinishedAttempt(request.trainee());
+    if (isOwn) {
+      settleEarlierAttempts(request.trainee());
     }
     Map<String, Object> body = new HashMap<>();
     body.put("trainee", request.trainee());
@@ -128,17 +130,41 @@ record RemoteTraining(RemoteSandbox server, boolean mayAbandon, @Nullable String
   public OpenLesson startLesson(String trainee, String lesson) {
     JsonNode started =
         server.post("/api/course/lessons", Map.of("lesson", lesson, "trainee", trainee));
-    return new RemoteLesson(server.forSandbox(started.path("id").asText()));
+    return new RemoteLesson(
+        server.forSandbox(started.path("id").asText()), started.path("resumed").asBoolean());
   }
 
-  private void requireNoUnfinishedAttempt(String person) {
+  private void settleEarlierAttempts(String person) {
     for (JsonNode each : server.get("/api/sandboxes").path("sandboxes")) {
       if (each.path("attempt").asBoolean()
           && each.path("owner").asText().equals(person)
           && !each.path("scored").asBoolean()) {
-        throw new BadInputException(
-            "your attempt %s has not ended%s".formatted(each.path("id").asText(), remedy(each)));
+        settle(each);
       }
+    }
+  }
+
+  /** Waits for the score of an attempt that has ended, because it decides the next drill. */
+  private void settle(JsonNode attempt) {
+    String id = attempt.path("id").asText();
+    RemoteSandbox sandbox = server.forSandbox(id);
+    if (!attempt.has("unreadable") && hasEnded(sandbox)) {
+      console.note("your attempt %s has ended and is being scored; waiting for it".formatted(id));
+      sandbox.text("/drill/score");
+    } else if (!mayAbandon) {
+      throw new BadInputException("your attempt %s has not ended%s".formatted(id, remedy(attempt)));
+    }
+  }
+
+  /** An attempt that the server cannot load must not prevent --abandon. */
+  private boolean hasEnded(RemoteSandbox sandbox) {
+    try {
+      return sandbox.get("").path("state").asText().equals("over");
+    } catch (BadInputException e) {
+      if (mayAbandon) {
+        return false;
+      }
+      throw e;
     }
   }
 

@@ -391,7 +391,7 @@ public final class TrainCommand extends CliCommand {
           "a server plays its own course; start it with 'skew serve --course %s' and omit the path here"
               .formatted(source));
     }
-    return new RemoteTraining(server.open(console), trainee.abandons(), null);
+    return new RemoteTraining(server.open(console), trainee.abandons(), null, console);
   }
 
   private LocalTraining local(Course course) {

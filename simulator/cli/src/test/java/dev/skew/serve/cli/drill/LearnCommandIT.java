@@ -30,10 +30,13 @@ class LearnCommandIT {
 
   @Test
   void aTeamsLessonIsTaughtAndRecordedOnlyOnceFinished() {
-    assertThat(learn("date", "next").exitCode()).isEqualTo(1);
+    Terminal.Answer left = learn("date", "next");
+    assertThat(left.exitCode()).isEqualTo(1);
+    assertThat(left.err()).contains("Continue at step 2", "learn small --course", progress);
 
     Terminal.Answer played =
         learn(
+            "back 1",
             "next",
             "hint",
             "date",
@@ -51,6 +54,8 @@ class LearnCommandIT {
 
     assertThat(played.out())
         .containsSubsequence(
+            "where you left off",
+            "Step 2 of 3: Break",
             "Step 1 of 3: Look",
             "needs an action",
             "ssh etcd-1 date",

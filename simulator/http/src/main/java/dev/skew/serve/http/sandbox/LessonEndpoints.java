@@ -54,13 +54,17 @@ public record LessonEndpoints(RunArchiver archiver, SandboxFactory factory, Cour
             new SandboxProtocol.LessonSummary(course.name(), lesson.name(), trainee, false))
         .thenCompose(
             kept ->
-                kept.map(CompletableFuture::completedStage)
+                kept.map(id -> CompletableFuture.completedStage(started(id, /* isResumed= */ true)))
                     .orElseGet(
                         () ->
                             attempts
                                 .makeRoomFor(call.name())
-                                .thenCompose(room -> create(call, lesson, trainee))))
-        .thenApply(id -> Bodies.json(json -> json.put("id", id)));
+                                .thenCompose(room -> create(call, lesson, trainee))
+                                .thenApply(id -> started(id, /* isResumed= */ false))));
+  }
+
+  private static HttpResponse started(String id, boolean isResumed) {
+    return Bodies.json(json -> json.put("id", id).put("resumed", isResumed));
   }
 
   private CourseLesson named(String name) {

@@ -14,7 +14,7 @@ import dev.skew.training.lesson.LessonRun;
 import dev.skew.training.lesson.LessonState;
 import dev.skew.training.lesson.LessonTools;
 import dev.skew.training.lesson.Reference;
-import dev.skew.training.lesson.Rehearsal;
+import dev.skew.training.lesson.Rehearsals;
 import dev.skew.training.lesson.Tutor;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import java.util.List;
@@ -30,7 +30,7 @@ record SandboxLesson(Call call, LessonSettings settings, Lesson lesson, Source s
 
   private static final int MAX_REFERENCES = 256;
 
-  /** The learners of a lesson share one rehearsal. Each entry has only a few commands. */
+  /** The learners of a lesson share its rehearsals. An entry has its files and a few commands. */
   private static final Map<Source, Reference> REFERENCES = new ConcurrentHashMap<>();
 
   /**
@@ -76,24 +76,21 @@ record SandboxLesson(Call call, LessonSettings settings, Lesson lesson, Source s
             run.isOver(),
             run.request().commands(),
             events),
-        step -> reference(run).of(step));
+        reference(run));
   }
 
   private Reference reference(SandboxRun run) {
-    Reference reference = REFERENCES.get(source);
-    if (reference == null) {
-      reference =
-          Rehearsal.play(
-              lesson,
-              run.request().scenario(),
-              run.setup().alerting(),
-              run.checklists().runbooks());
-      if (REFERENCES.size() >= MAX_REFERENCES) {
-        REFERENCES.clear();
-      }
-      REFERENCES.put(source, reference);
+    if (REFERENCES.size() >= MAX_REFERENCES) {
+      REFERENCES.clear();
     }
-    return reference;
+    return REFERENCES.computeIfAbsent(
+        source,
+        key ->
+            new Rehearsals(
+                lesson,
+                run.request().scenario(),
+                run.setup().alerting(),
+                run.checklists().runbooks()));
   }
 
   void addToolsTo(Shell shell, SandboxRun run) {

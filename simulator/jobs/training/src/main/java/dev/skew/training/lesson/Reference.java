@@ -23,4 +23,12 @@ public interface Reference {
    * @param step the step, counted from 1
    */
   Optional<List<Expected>> of(int step);
+
+  /**
+   * Whether the current step gets its effect if the learner only waits. May simulate the run, so
+   * ask only before you report a slip.
+   */
+  default boolean passesByWaiting(LessonState state, LessonRun run) {
+    return false;
+  }
 }

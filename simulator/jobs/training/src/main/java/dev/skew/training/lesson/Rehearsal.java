@@ -1,49 +1,34 @@
 package dev.skew.training.lesson;
 
-import dev.skew.rehearse.runbook.Runbook;
-import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.session.SingleUserShell;
-import dev.skew.rehearse.simulation.AlertingConfig;
-import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.rehearse.simulation.RunRequest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.OptionalLong;
 
-/** Plays a lesson with its own commands in a separate run, to learn what each step changes. */
-public final class Rehearsal {
+/** Plays a lesson in a separate run, to learn what its commands or a learner's lead to. */
+final class Rehearsal {
 
   private final Lesson lesson;
   private final SingleUserShell sandbox;
+  private final Reference reference;
   private LessonState state;
 
-  private Rehearsal(Lesson lesson, SingleUserShell sandbox) {
+  Rehearsal(Lesson lesson, SingleUserShell sandbox, LessonState state, Reference reference) {
     this.lesson = lesson;
     this.sandbox = sandbox;
-    this.state = lesson.initialState();
+    this.reference = reference;
+    this.state = state;
     new LessonTools(this::tutor).addTo(sandbox.shell());
   }
 
-  /**
-   * The reference of a lesson, which holds nothing of the run.
-   *
-   * @param scenario the scenario, as {@link Lesson#extend} leaves it
-   */
-  public static Reference play(
-      Lesson lesson, Scenario scenario, AlertingConfig alerting, List<Runbook> runbooks) {
-    RunRequest request =
-        new RunRequest(
-            scenario, lesson.seed(), lesson.setup(), OptionalLong.of(Lesson.LENGTH.toNanos()));
-    try (SingleUserShell sandbox =
-        new SingleUserShell(request, lesson.startNanos(), runbooks, alerting, RunListener.NONE)) {
-      List<List<Reference.Expected>> steps = new Rehearsal(lesson, sandbox).playSteps();
-      return step -> Optional.of(steps.get(step - 1));
-    }
+  boolean passesByWaiting() {
+    sandbox.type(LessonTools.WAIT);
+    Stage stage = tutor().stage();
+    return stage == Stage.ANSWER || stage.hasPassed();
   }
 
-  private List<List<Reference.Expected>> playSteps() {
+  /** Types the commands of all steps, and returns what each step changes. */
+  List<List<Reference.Expected>> playSteps() {
     List<List<Reference.Expected>> steps = new ArrayList<>();
     for (LessonStep step : lesson.steps()) {
       if (!steps.isEmpty()) {
@@ -70,6 +55,6 @@ public final class Rehearsal {
   }
 
   private Tutor tutor() {
-    return new Tutor(lesson, state, LessonRun.of(sandbox.bastion()), Reference.NONE);
+    return new Tutor(lesson, state, LessonRun.of(sandbox.bastion()), reference);
   }
 }

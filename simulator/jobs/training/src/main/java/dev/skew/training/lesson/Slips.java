@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /**
  * Compares what a learner has changed with what the lesson's own commands change. A change that can
  * derail the lesson is named until the learner goes back. A harmless attempt is named only while
- * its step still lacks the right one.
+ * its step still lacks the right one, and not if its effect only needs time.
  *
  * @param stage the stage of the current step
  */
@@ -28,6 +28,7 @@ record Slips(Tutor tutor, Stage stage) {
         Stream.concat(
                 IntStream.rangeClosed(1, current()).boxed().flatMap(this::inStep),
                 Stream.concat(otherRoute().stream(), shortfall().stream()))
+            .filter(each -> each.derails() || !needsOnlyTime())
             .toList();
     if (findings.isEmpty()) {
       return Optional.empty();
@@ -41,6 +42,10 @@ record Slips(Tutor tutor, Stage stage) {
         new Slip(
             latest + (derails ? " The lesson may no longer go as it says." : ""),
             findings.get(0).step()));
+  }
+
+  private boolean needsOnlyTime() {
+    return stage == Stage.WAIT && tutor.reference().passesByWaiting(tutor.state(), tutor.run());
   }
 
   private Stream<Finding> inStep(int step) {

@@ -4,6 +4,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.interpreter.Completion;
 import dev.skew.rehearse.shell.session.SingleUserShell;
+import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.rehearse.simulation.TimedCommand;
 import dev.skew.training.course.CourseLesson;
@@ -14,11 +15,14 @@ import dev.skew.training.lesson.LessonState;
 import dev.skew.training.lesson.LessonStatus;
 import dev.skew.training.lesson.LessonTools;
 import dev.skew.training.lesson.Reference;
-import dev.skew.training.lesson.Rehearsal;
+import dev.skew.training.lesson.Rehearsals;
 import dev.skew.training.lesson.Tutor;
 import dev.skew.training.progress.Notice;
 import dev.skew.training.progress.NoticeWatch;
+import dev.skew.world.fault.FaultSyntaxException;
+import dev.skew.world.fault.grammar.FaultGrammar;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -29,7 +33,8 @@ public final class LocalLesson implements Training.OpenLesson, Session {
 
   private final CourseLesson lesson;
   private final Runnable onFinished;
-  private @Nullable Reference reference;
+  private final Reference reference;
+  private Consumer<LessonPlace> places = place -> {};
   private LessonState state;
   private SingleUserShell sandbox;
   private LocalShellSession session;
@@ -44,38 +49,84 @@ public final class LocalLesson implements Training.OpenLesson, Session {
    * @param reference null to rehearse the lesson when that is first needed
    */
   public LocalLesson(CourseLesson lesson, Runnable onFinished, @Nullable Reference reference) {
-    this.lesson = lesson;
-    this.onFinished = onFinished;
-    this.reference = reference;
-    this.state = lesson.lesson().initialState();
-    replay(lesson.lesson().setup());
+    this(lesson, onFinished, reference, start(lesson.lesson()));
   }
 
-  /** Starts a run, and takes it to the start of the current step. */
-  private void replay(List<TimedCommand> commands) {
+  private LocalLesson(
+      CourseLesson lesson, Runnable onFinished, @Nullable Reference reference, LessonPlace place) {
+    this.lesson = lesson;
+    this.onFinished = onFinished;
+    this.state = place.state();
+    replay(place.commands(), place.atNanos());
+    Scenario scenario = sandbox.bastion().monitoring().scenario();
+    this.reference =
+        reference == null
+            ? new Rehearsals(lesson.lesson(), scenario, lesson.alerting(), lesson.runbooks())
+            : reference;
+  }
+
+  private static LessonPlace start(Lesson lesson) {
+    return new LessonPlace(lesson.initialState(), lesson.setup(), lesson.startNanos(), "");
+  }
+
+  /** Replays a lesson up to a place. Empty if its commands no longer lead there. */
+  static Optional<LocalLesson> resume(CourseLesson lesson, Runnable onFinished, LessonPlace place) {
+    if (!place.commands().stream().allMatch(LocalLesson::isValid)) {
+      return Optional.empty();
+    }
+    LocalLesson resumed = new LocalLesson(lesson, onFinished, null, place);
+    if (resumed.place().equals(place)) {
+      return Optional.of(resumed);
+    }
+    resumed.close();
+    return Optional.empty();
+  }
+
+  private static boolean isValid(TimedCommand command) {
+    try {
+      FaultGrammar.parse(command.line());
+      return true;
+    } catch (FaultSyntaxException e) {
+      return false;
+    }
+  }
+
+  /** Starts a run, and takes it to a time. */
+  private void replay(List<TimedCommand> commands, long atNanos) {
     RunRequest request =
         Lesson.extend(
             new RunRequest(
                 lesson.scenario(), lesson.lesson().seed(), commands, OptionalLong.empty()));
     NoticeWatch notices = new NoticeWatch(request.scenario(), lesson.alerting());
-    sandbox =
-        new SingleUserShell(
-            request, state.start().atNanos(), lesson.runbooks(), lesson.alerting(), notices);
+    sandbox = new SingleUserShell(request, atNanos, lesson.runbooks(), lesson.alerting(), notices);
     session = new LocalShellSession(sandbox, notices, request.endNanos());
     new LessonTools(this::tutor).addTo(sandbox.shell());
   }
 
-  public synchronized Tutor tutor() {
-    return new Tutor(
-        lesson.lesson(), state, LessonRun.of(sandbox.bastion()), step -> reference().of(step));
+  /** Reports the current place, and then the place after each line and each move. */
+  synchronized void reportPlacesTo(Consumer<LessonPlace> listener) {
+    places = listener;
+    places.accept(place());
   }
 
-  private synchronized Reference reference() {
-    if (reference == null) {
-      Scenario scenario = sandbox.bastion().monitoring().scenario();
-      reference = Rehearsal.play(lesson.lesson(), scenario, lesson.alerting(), lesson.runbooks());
-    }
-    return reference;
+  /** Whether the learner has done anything that lasts. */
+  synchronized boolean hasBegun() {
+    LessonRun run = tutor().run();
+    return state.step() > 1
+        || state.lineNanos() != null
+        || !state.answer().isEmpty()
+        || run.nowNanos() > state.start().atNanos()
+        || run.commands().size() > state.start().commands();
+  }
+
+  private LessonPlace place() {
+    LessonRun run = tutor().run();
+    String hash = run.premises().find(Cluster.class).orElseThrow().trace().hash();
+    return new LessonPlace(state, run.commands(), run.nowNanos(), hash);
+  }
+
+  public synchronized Tutor tutor() {
+    return new Tutor(lesson.lesson(), state, LessonRun.of(sandbox.bastion()), reference);
   }
 
   @Override
@@ -90,11 +141,12 @@ public final class LocalLesson implements Training.OpenLesson, Session {
     state = reply.state();
     if (state.rewindsFrom(before.state())) {
       sandbox.close();
-      replay(before.run().commands().subList(0, state.start().commands()));
+      replay(before.run().commands().subList(0, state.start().commands()), state.start().atNanos());
     }
     if (state.isFinished() && !before.state().isFinished()) {
       onFinished.run();
     }
+    places.accept(place());
     return status().withFeedback(reply.feedback());
   }
 
@@ -102,6 +154,7 @@ public final class LocalLesson implements Training.OpenLesson, Session {
   public synchronized ShellAnswer type(String line) {
     ShellAnswer output = sandbox.type(line);
     state = tutor().afterLine(line, output);
+    places.accept(place());
     return output;
   }
 
@@ -110,6 +163,7 @@ public final class LocalLesson implements Training.OpenLesson, Session {
       String line, Consumer<ShellAnswer> output, BooleanSupplier isInterrupted) {
     int exitCode = session.run(line, output, isInterrupted);
     state = tutor().afterLine(line, sandbox.shell().output());
+    places.accept(place());
     return exitCode;
   }
 

@@ -10,6 +10,7 @@ import dev.skew.training.DrillReport;
 import dev.skew.training.DrillRequest;
 import dev.skew.training.course.Assignment;
 import dev.skew.training.course.Course;
+import dev.skew.training.course.CourseLesson;
 import dev.skew.training.debrief.DebriefDirectory;
 import dev.skew.training.debrief.StoredDebrief;
 import dev.skew.training.live.Training.Debrief;
@@ -135,9 +136,10 @@ public final class LocalTraining implements Training {
   @Override
   public OpenLesson startLesson(String trainee, String lesson) {
     requireWritable();
-    return new LocalLesson(
-        course.findLesson(lesson).orElseThrow(),
-        () -> recordLesson(new FinishedLesson(trainee, course.name(), lesson)));
+    CourseLesson chosen = course.findLesson(lesson).orElseThrow();
+    FinishedLesson result = new FinishedLesson(trainee, course.name(), lesson);
+    PlaceFile place = new PlaceFile(file, result, chosen, messages::warn);
+    return KeptLesson.open(chosen, place, () -> recordLesson(result));
   }
 
   private void recordLesson(FinishedLesson lesson) {

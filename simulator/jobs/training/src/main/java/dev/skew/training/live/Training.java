@@ -45,6 +45,16 @@ public interface Training {
     /** The shell, which is a new one after going back. */
     Session shell();
 
+    /** Whether it continues where the learner has left it. */
+    default boolean isResumed() {
+      return false;
+    }
+
+    /** Whether it will continue here if the learner leaves now. */
+    default boolean keepsPlace() {
+      return false;
+    }
+
     LessonStatus status();
 
     LessonStatus move(LessonMove move);
@@ -80,6 +90,7 @@ public interface Training {
 
   Drill start(AttemptRequest request);
 
+  /** Starts a lesson, or continues it if the trainee has left it unfinished. */
   OpenLesson startLesson(String trainee, String lesson);
 
   /**

@@ -103,6 +103,23 @@ class BeginnerIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "mixed-versions, Start the daemon, ssh store-0 sudo systemctl start ntp",
+    "partition, Leave a test behind, ssh etcd-1 sudo tc qdisc add dev eth0 root netem loss 99%"
+  })
+  void aCommandWhoseEffectOnlyNeedsTimeIsNoSlip(String lesson, String title, String line) {
+    try (LocalLesson play = playTo(Course.standard(), lesson, title)) {
+      play.type(line);
+      assertThat(play.status().stage()).isEqualTo(Stage.WAIT);
+      assertThat(slip(play)).isEmpty();
+
+      play.type(LessonTools.WAIT);
+
+      assertThat(play.status().stage()).isIn(Stage.ANSWER, Stage.PASSED);
+    }
+  }
+
   @Test
   void aFailoverReallyLosesTheLastConfirmedWrite() {
     try (LocalLesson play = playTo(Course.standard(), "failover", "Read it back")) {
