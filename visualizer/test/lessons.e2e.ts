@@ -36,7 +36,8 @@ const LOOKS = [
 
 async function openLesson(page: Page, trainee: string, title: string): Promise<void> {
   await page.getByLabel("Trainee", { exact: true }).fill(trainee);
-  await page.getByRole("button", { name: `Open the lesson: ${title}` }).click();
+  await page.getByRole("listitem").getByRole("button", { name: title }).click();
+  await page.getByRole("button", { name: "Open this lesson" }).click();
   await focusTerminal(page);
 }
 
@@ -108,7 +109,7 @@ test("a learner errs, goes back, returns later and finishes a lesson", async ({ 
 
   await page.getByRole("link", { name: "Practice it in a drill" }).click();
   await page.getByRole("heading", { name: "An etcd member is down" }).waitFor();
-  await page.getByText("1 of 14 finished").waitFor();
+  await page.getByText("1 of 14 lessons finished").waitFor();
 });
 
 for (const [number, [title, answers]] of Object.entries(WEEK).entries()) {

@@ -14,12 +14,12 @@ export function hasFinished(
   return progress?.lessons.some((each) => each.lesson === lesson.name) ?? false;
 }
 
-/** The first lesson that the user has not finished. */
+/** The next step of the user, if it is a lesson. */
 export function useNextLesson(): Lesson | undefined {
   const trainee = useMyName()[0].trim();
   const { data } = useProgress(trainee);
   const progress = trainee === "" ? undefined : data;
-  return useCourse().data?.lessons.find((each) => !hasFinished(progress, each));
+  return useCourse().data?.lessons.find((each) => !progress || each.name === progress.dueLesson);
 }
 
 /** Opens a lesson by its name, at the step where the user has left it. */

@@ -88,6 +88,7 @@ function Details({ attempt, onClose }: { attempt: Attempt; onClose: () => void }
             <dd>
               {countsAs(data, entry)}
               <div className="dim">{statusOf(data, entry.status)?.meaning}</div>
+              {entry.reason}
             </dd>
           </>
         )}

@@ -4,7 +4,7 @@ import { useMe } from "../../state/me";
 import { ErrorMessage } from "../../widgets/error-message";
 import { useCourse } from "../../state/course";
 import styles from "./course.module.css";
-import { Drills } from "./drills";
+import { PathTab } from "./path-tab";
 import { ReadinessTab } from "./readiness";
 import { Trainees } from "./trainees";
 
@@ -21,10 +21,6 @@ export default function CourseView() {
     <div className={styles.course} aria-busy={!data}>
       <header>
         <h1>{data?.title ?? "On-call course"}</h1>
-        <p className="dim">
-          Lessons go at your own pace. Each drill pages you in real time. The node, the time and
-          often the cause change with every attempt.
-        </p>
       </header>
       <Tabs
         value={tabs.find((each) => each === search.get("tab")) ?? "drills"}
@@ -38,7 +34,7 @@ export default function CourseView() {
           <Tabs.Tab value="readiness">Readiness</Tabs.Tab>
           {!isTrainee && <Tabs.Tab value="trainees">All trainees</Tabs.Tab>}
         </Tabs.List>
-        <Tabs.Panel value="drills">{data && <Drills levels={data.levels} />}</Tabs.Panel>
+        <Tabs.Panel value="drills">{data && <PathTab course={data} />}</Tabs.Panel>
         <Tabs.Panel value="readiness">
           <ReadinessTab />
         </Tabs.Panel>

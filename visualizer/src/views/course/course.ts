@@ -2,7 +2,8 @@ import { useQuery } from "@tanstack/react-query";
 import { type ApiResponse, callApi, type Schema } from "../../api/client";
 import type { Problem } from "../../api/problem";
 
-export type Level = ApiResponse<"/api/course">["levels"][number];
+export type Course = ApiResponse<"/api/course">;
+export type Level = Course["levels"][number];
 export type Progress = Schema<"TraineeProgress">;
 
 const OVERVIEW_MILLIS = 10_000;

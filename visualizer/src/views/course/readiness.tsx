@@ -9,16 +9,10 @@ import { type Readiness, useReadiness } from "../../state/readiness";
 import { Empty } from "../../widgets/empty";
 import { ErrorMessage } from "../../widgets/error-message";
 import { Panel } from "../../widgets/panel";
-import {
-  AttemptButton,
-  countsAs,
-  debriefPath,
-  type Entry,
-  statusOf,
-  useDrillTitle,
-} from "./attempt-details";
+import { countsAs, debriefPath, type Entry, useDrillTitle } from "./attempt-details";
 import { AttemptResult } from "./best-result";
 import styles from "./course.module.css";
+import { SkillMatrix } from "./skill-matrix";
 
 type Person = Schema<"PersonReadiness">;
 
@@ -41,11 +35,11 @@ export function ReadinessTab() {
     <div className={styles.overview}>
       <Panel title="Skills" side={<Download day={day(report.asOf)} />}>
         <p>
-          Only a solo, unaided pass on a variant that is new to the person shows a skill.{" "}
-          {report.notice}
+          Only a solo, unaided pass without harm, on a variant that is new to the person, shows a
+          skill. {report.notice}
           {!report.namesSkills && " This course names no skills, so each drill stands for one."}
         </p>
-        <Matrix report={report} selected={person} />
+        <SkillMatrix report={report} selected={person} />
         <Legend report={report} />
       </Panel>
       <Advice person={person} />
@@ -78,52 +72,6 @@ function Download(props: { day: string }) {
   );
 }
 
-function Matrix({ report, selected }: { report: Readiness; selected: Person }) {
-  return (
-    <table className={`${styles.table} ${styles.skills}`} aria-label="People by skills">
-      <thead>
-        <tr>
-          <th scope="col">Person</th>
-          {report.skills.map(({ name, description }) => (
-            <th key={name} scope="col" title={description}>
-              {name}
-            </th>
-          ))}
-        </tr>
-      </thead>
-      <tbody>
-        {report.people.map((person) => (
-          <tr key={person.trainee}>
-            <th scope="row">
-              <Link
-                href={`/course?tab=readiness&trainee=${encodeURIComponent(person.trainee)}`}
-                aria-current={person === selected}
-              >
-                {person.trainee}
-              </Link>
-              <div className="dim">
-                {person.shown} of {report.skills.length} shown
-              </div>
-            </th>
-            {person.skills.map(({ skill, status, evidence }) => (
-              <td key={skill} data-status={status}>
-                {evidence ? (
-                  <AttemptButton attempt={evidence}>
-                    <b>{statusOf(report, status)?.words}</b>{" "}
-                    <span className="dim">{day(evidence.ended)}</span>
-                  </AttemptButton>
-                ) : (
-                  <span className="dim">{statusOf(report, status)?.words}</span>
-                )}
-              </td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  );
-}
-
 function Legend({ report }: { report: Readiness }) {
   const terms = (pairs: [string, string][]) => (
     <dl className={styles.facts}>
@@ -146,7 +94,7 @@ function Advice({ person }: { person: Person }) {
   const titleOf = useDrillTitle();
   return (
     <Panel title={`What ${person.trainee} should practice`}>
-      <table className={`${styles.table} ${styles.advice}`}>
+      <table className={styles.table}>
         <thead>
           <tr>
             <th scope="col">Skill</th>
@@ -163,7 +111,7 @@ function Advice({ person }: { person: Person }) {
               <td>
                 <Link href={`/course?drill=${encodeURIComponent(drill)}`}>{titleOf(drill)}</Link>
               </td>
-              <td>{reason}</td>
+              <td className={styles.prose}>{reason}</td>
             </tr>
           ))}
         </tbody>
@@ -195,7 +143,10 @@ function Attempts({ report, person }: { report: Readiness; person: Person }) {
                 <td>
                   <AttemptResult attempt={entry.attempt} />
                 </td>
-                <td>{countsAs(report, entry)}</td>
+                <td className={styles.prose}>
+                  {countsAs(report, entry)}
+                  <div className="dim">{entry.reason}</div>
+                </td>
                 <td>
                   <DebriefLink entry={entry} />
                 </td>
