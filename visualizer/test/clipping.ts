@@ -2,7 +2,47 @@ import type { Page } from "playwright-core";
 
 /** What is wider than its pane, and text that is cut off with neither a scroll bar nor a title. */
 export function clipped(page: Page): Promise<string[]> {
+  return overflowing(page, "[title], .xterm, [href='#view']");
+}
+
+/** The same, but a title is no excuse, and no label may end in an ellipsis. */
+export async function cutLabels(page: Page): Promise<string[]> {
+  return [...(await overflowing(page, ".xterm, [href='#view']")), ...(await shortened(page))];
+}
+
+/** Labels that a style, a script or a closed list of options has shortened. */
+function shortened(page: Page): Promise<string[]> {
   return page.evaluate(() => {
+    const visible = (selector: string) =>
+      [...document.querySelectorAll(selector)].filter((each) => each.checkVisibility());
+    const ruler = document.createElement("canvas").getContext("2d");
+    const isOptionCut = (select: HTMLSelectElement) => {
+      const { fontSize, fontFamily, paddingLeft, paddingRight } = getComputedStyle(select);
+      const room = select.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight);
+      Object.assign(ruler ?? {}, { font: `${fontSize} ${fontFamily}` });
+      return (ruler?.measureText(select.selectedOptions[0]?.text ?? "").width ?? 0) > room + 1;
+    };
+    const labels = [
+      ...visible("body *").filter(
+        (each) =>
+          getComputedStyle(each).textOverflow === "ellipsis" && each.scrollWidth > each.clientWidth,
+      ),
+      // Elsewhere, an ellipsis can mean that a button asks first, or that work goes on.
+      ...visible("svg text, [aria-label=Picture] *, [aria-label='Service graph'] *").filter(
+        (each) => each.childElementCount === 0 && each.textContent.endsWith("…"),
+      ),
+      ...visible("select")
+        .filter((each) => each instanceof HTMLSelectElement)
+        .filter(isOptionCut)
+        .flatMap((select) => [...select.selectedOptions]),
+    ];
+    return labels.map((each) => `shortened: ${each.textContent.trim()}`);
+  });
+}
+
+/** @param excused selects the elements whose text may be cut off */
+function overflowing(page: Page, excused: string): Promise<string[]> {
+  return page.evaluate((excuse) => {
     const SLACK = 2;
     const all = (selector: string) => [...document.querySelectorAll(selector)];
     const spills = (inner: DOMRect, outer: DOMRect, axis: "X" | "Y") =>
@@ -34,6 +74,7 @@ export function clipped(page: Page): Promise<string[]> {
         .filter((each) => each.scrollWidth > each.clientWidth)
         .map((each) => `${each.localName} scrolls sideways`),
       ...all(".xterm-screen, .uplot, [aria-label='Service graph'] ul")
+        .filter((each) => !each.closest("section[data-open=false]"))
         .filter((each) => {
           const pane = each.closest("section")?.getBoundingClientRect() ?? new DOMRect();
           const box = each.getBoundingClientRect();
@@ -45,16 +86,12 @@ export function clipped(page: Page): Promise<string[]> {
     for (let text = texts.nextNode(); text; text = texts.nextNode()) {
       const words = text.textContent?.trim();
       const parent = text.parentElement;
-      if (
-        words &&
-        parent?.checkVisibility() &&
-        !parent.closest("[title], .xterm, [href='#view']")
-      ) {
+      if (words && parent?.checkVisibility() && !parent.closest(excuse)) {
         if (isCut(text, "X") || isCut(text, "Y")) {
           found.push(`cut off: ${words}`);
         }
       }
     }
     return found;
-  });
+  }, excused);
 }

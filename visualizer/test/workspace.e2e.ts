@@ -10,7 +10,7 @@ import {
   test,
   waitForView,
 } from "./browser";
-import { clipped } from "./clipping";
+import { clipped, cutLabels } from "./clipping";
 import { callApi, type CreatedSandbox, runTo, sandboxAt } from "./server";
 import { enter, focusTerminal, screen } from "./terminal";
 
@@ -83,8 +83,16 @@ test("a trainee works a shop drill in views that fit and give nothing away", asy
   const chart = page.getByRole("group", { name: "Chart of ErrorBudgetBurn" });
   await chart.getByText("fires if").first().waitFor();
   await inspect(page, "shop-trainee-workspace");
-  await page.getByLabel("Charts of").selectOption("Services");
-  await page.getByRole("figure", { name: "Errors of ingress" }).waitFor();
+  expect(await cutLabels(page)).toEqual([]);
+  // The page has added its chart, titled in words, to those of the users.
+  await expect
+    .poll(() => page.getByRole("group", { name: "Charts" }).getByRole("link").allInnerTexts())
+    .toEqual([
+      "Error budget burn",
+      "Request rate of ingress",
+      "Errors of ingress",
+      "p99 latency of ingress",
+    ]);
   await button(page, "Acknowledge").first().click();
   await page.getByText("acknowledged by").waitFor();
   // The second click has queued no second wait, so the last row is a prompt.
@@ -167,6 +175,7 @@ test("a trainer's shop has the faults of its services, and every view fits", asy
   await inspect(page, "shop-trainer-workspace");
 
   // The check itself must be able to fail.
+  await focusTerminal(page);
   const restore = await page.evaluateHandle(() => {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(`.xterm-screen, [aria-label="Service graph"] ul { width: 3000px !important }
@@ -179,7 +188,7 @@ test("a trainer's shop has the faults of its services, and every view fits", asy
       "main scrolls sideways",
       "map exceeds its pane",
       "xterm-screen exceeds its pane",
-      "cut off: Terminal",
+      "cut off: Charts",
     ]),
   );
   await restore.evaluate((sheet) => {
@@ -242,9 +251,10 @@ soakTest("a map of fifty services fits, and zooms in", async ({ open }) => {
   await page.getByRole("link", { name: "Workspace" }).click();
   await page.getByRole("figure", { name: "Rate of service-0" }).waitFor();
   await inspect(page, "fifty-workspace");
-  await button(page, "Enlarge the map").click();
+  const border = page.getByRole("separator", { name: "Width of the tabs" });
+  await border.press("Home");
   await inspect(page, "fifty-enlarged");
-  await button(page, "Shrink the map").click();
+  await border.dblclick();
   await button(page, "Zoom in").click();
   await box(page, "service-49").click();
   expect((await box(page, "service-49").boundingBox())?.height).toBe(22);

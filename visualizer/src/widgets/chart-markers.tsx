@@ -30,7 +30,7 @@ export function drawMarkers(plot: uPlot, markers: readonly Marker[]): Flag[] {
   const flags: Flag[] = [];
   ctx.save();
   ctx.fillStyle = readColors(plot.root, ["dim"]).dim;
-  ctx.globalAlpha = 0.5;
+  ctx.globalAlpha = 0.35;
   for (const marker of markers.toSorted((a, b) => a.at - b.at)) {
     const x = Math.round(plot.valToPos(marker.at, "x", true));
     if (x >= bbox.left && x <= bbox.left + bbox.width) {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { areaPath, compactTicks, linePath, nearest, valueText, valueTicks } from "./chart-scale";
+import { areaPath, compactAxis, linePath, nearest, valueText, valueTicks } from "./chart-scale";
 
 const points = (...values: (number | null)[]) => values.map((value, i) => ({ at: 10 * i, value }));
 
@@ -14,13 +14,22 @@ it("uses whole minutes for long durations and integers for counts", () => {
   expect(valueTicks([1], "count")).toEqual([0, 1]);
 });
 
-it("gives a small chart about three ticks, and none for noise", () => {
-  expect(compactTicks([3, 5], "count")).toEqual([0, 5]);
-  expect(compactTicks([0, 2.2], "per-second")).toEqual([0, 2, 4]);
-  expect(compactTicks([0, 0], "share")).toEqual([0, 0.005, 0.01]);
-  expect(compactTicks([-2e-5, 4e-5], "offset-seconds")).toEqual([0, 0.05, 0.1]);
-  expect(compactTicks([-2e-5, 300], "offset-seconds")).toEqual([0, 300]);
-  expect(compactTicks([-30, 2e-5], "offset-seconds")).toEqual([-30, -15, 0]);
+it.each([
+  [3, 5, "count", [0, 2, 4]],
+  [0, 1, "count", [0, 1]],
+  [0, 0.3, "count", [0, 1]],
+  [0, 0, "count", [0, 1]],
+  [98, 101, "per-second", [0, 50, 100]],
+  [0, 0, "share", [0, 0.005, 0.01]],
+  [-2e-5, 4e-5, "offset-seconds", [0, 0.05, 0.1]],
+  [-2e-5, 300, "offset-seconds", [0, 120, 240]],
+  [-30, 2e-5, "offset-seconds", [-30, -15, 0]],
+])("gives a small chart from %d to %d (%s) about three ticks", (min, max, unit, expected) => {
+  const { range, ticks } = compactAxis([min, max], unit);
+
+  expect(ticks).toEqual(expected);
+  expect(range[1]).toBeGreaterThanOrEqual(Math.floor(max));
+  expect(range[0]).toBeLessThanOrEqual(Math.ceil(min));
 });
 
 it("has an axis for a flat or empty series", () => {

@@ -26,6 +26,8 @@ export function valueTicks(values: readonly number[], unit: string): number[] {
   return Array.from({ length: last - first + 1 }, (_, i) => (first + i) * step);
 }
 
+const HEADROOM = 1.1;
+
 /** The least that an axis spans, so that noise stays flat and no two labels round to the same text. */
 const LEAST_SPANS: Readonly<Record<string, number>> = {
   share: 0.01,
@@ -33,13 +35,20 @@ const LEAST_SPANS: Readonly<Record<string, number>> = {
   "offset-seconds": 0.1,
 };
 
-/** The two to four ticks of a small chart. Values just below zero get no tick of their own. */
-export function compactTicks([low, high]: Extent, unit: string): number[] {
+/** The axis of a small chart: it ends just beyond the values, and has two to four round ticks. */
+export function compactAxis([min, max]: Extent, unit: string) {
   const least = LEAST_SPANS[unit] ?? 0;
-  const top = Math.max(high, -low) < least ? least : high;
-  const span = top - Math.min(low, 0);
-  const isVisible = (value: number) => Math.abs(value) > span / 50;
-  return valueTicks([low, top].filter(isVisible), unit);
+  const size = Math.max(max, -min);
+  // Noise on the other side of zero must not shift the axis.
+  const reach = (value: number) => (value > size / 50 && size >= least ? HEADROOM * value : 0);
+  const low = 0 - reach(-min);
+  const high = reach(max) || (low < 0 ? 0 : least || 1);
+  const step = roundStep((high - low) / 3, unit);
+  const first = Math.ceil(low / step);
+  const last = Math.max(Math.floor(high / step + 1e-9), first + 1);
+  const ticks = Array.from({ length: last - first + 1 }, (_, i) => (first + i) * step);
+  const range: Extent = [low, Math.max(high, last * step)];
+  return { range, ticks };
 }
 
 /** The smallest round step that is at least `least`. */

@@ -8,7 +8,7 @@ import { quantity } from "../base/quantity";
 import { type Seconds, stopwatch } from "../base/time";
 import { type Span, STEPS } from "../base/time-scale";
 import { ChartFlags, drawMarkers, type Flag, type Marker, StepMarkers } from "./chart-markers";
-import { compactTicks } from "./chart-scale";
+import { compactAxis } from "./chart-scale";
 import styles from "./time-series.module.css";
 
 export interface Line {
@@ -23,7 +23,7 @@ export interface Line {
 export type Tone = "accent" | "alert" | "page";
 
 const LABEL_WIDTH = 64;
-const COMPACT_LABEL_WIDTH = 52;
+const COMPACT_LABEL_WIDTH = 48;
 const CHARACTER_WIDTH = 6.5;
 const WHOLE_STEPS = Array.from({ length: 16 }, (_, i) => [1, 2, 5].map((n) => n * 10 ** i)).flat();
 
@@ -193,10 +193,11 @@ function makeCompact(settings: uPlot.Options, unit: string, hasFlags: boolean): 
   const [x, y] = settings.axes ?? [];
   let ticks: number[] = [];
   const range: uPlot.Range.Function = (_, min: number | null, max: number | null) => {
-    ticks = compactTicks([min ?? 0, max ?? 0], unit);
-    return [ticks[0] ?? 0, ticks.at(-1) ?? 1];
+    const axis = compactAxis([min ?? 0, max ?? 0], unit);
+    ticks = axis.ticks;
+    return [...axis.range];
   };
-  settings.padding = [hasFlags ? 20 : 8, 20, 0, 0];
+  settings.padding = [hasFlags ? 20 : 8, 16, 0, 0];
   settings.legend = { show: false };
   settings.scales = { ...settings.scales, y: { range } };
   settings.axes = [
@@ -205,11 +206,12 @@ function makeCompact(settings: uPlot.Options, unit: string, hasFlags: boolean): 
       size: 18,
       gap: 5,
       grid: { show: false },
-      space: (_plot, _axis, _min, _max, width) => Math.max(width / 4, 36),
+      space: (_plot, _axis, _min, _max, width) => Math.max(width / 4, 34),
     },
     {
       ...y,
       space: 1,
+      gap: 8,
       // A very low plot has room only for the labels at its ends.
       splits: ({ bbox }) =>
         bbox.height / uPlot.pxRatio >= 14 * (ticks.length - 1)
@@ -218,7 +220,7 @@ function makeCompact(settings: uPlot.Options, unit: string, hasFlags: boolean): 
       size: (_, labels: string[] | null) =>
         Math.max(
           COMPACT_LABEL_WIDTH,
-          ...(labels ?? []).map((label) => Math.ceil(CHARACTER_WIDTH * label.length) + 12),
+          ...(labels ?? []).map((label) => Math.ceil(CHARACTER_WIDTH * label.length) + 14),
         ),
     },
   ];

@@ -182,7 +182,7 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
   const hasChartsAside = !isWide && hasApplication && purpose === "responding";
   return (
     <Layout
-      purpose={purpose}
+      purpose={hasChartsAside ? "respondingNarrow" : purpose}
       task={
         <>
           <TaskTabs

@@ -3,13 +3,14 @@ import { Split } from "../../widgets/split";
 import styles from "./layout.module.css";
 
 /** What the workspace is used for, which decides the initial sizes of its panes. */
-export type Purpose = "watching" | "typing" | "responding" | "reading";
+export type Purpose = "watching" | "typing" | "responding" | "respondingNarrow" | "reading";
 
 /** The percentages of the width for the task, and of the height for what is above the terminal. */
 const SIZES: Readonly<Record<Purpose, { task: number; system: number }>> = {
-  watching: { task: 27, system: 72 },
+  watching: { task: 27, system: 75 },
   typing: { task: 27, system: 50 },
   responding: { task: 35, system: 63 },
+  respondingNarrow: { task: 39, system: 63 },
   reading: { task: 46, system: 66 },
 };
 
@@ -31,7 +32,7 @@ export function Layout(props: {
   return (
     <div className={styles.workspace}>
       <Split label="Width of the tabs" variant={purpose} direction="row" percent={task}>
-        <Split label="Height of the tabs" direction="column" percent={60}>
+        <Split label="Height of the tabs" direction="column" percent={62}>
           {props.task}
           {props.belowTask}
         </Split>

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { type Diagram, labelOf, layOut, type Row, timeOfDay } from "./layout";
+import { type Diagram, fit, labelOf, layOut, type Row, timeOfDay } from "./layout";
 
 const row = (
   virtualSeconds: number,
@@ -97,4 +97,17 @@ it("says that a dropped message never arrived", () => {
 it("shows a time with four decimals, however many it has", () => {
   expect(timeOfDay("2026-01-01T03:05:30Z")).toBe("03:05:30.0000");
   expect(timeOfDay("2026-01-01T03:05:30.415987654Z")).toBe("03:05:30.4159");
+});
+
+it("fits a low pane with closer rows, then at a smaller scale, but stays legible", () => {
+  const { height } = layOut(DIAGRAM, 600);
+  const drawn = (room: number) => {
+    const { layout, scale } = fit(DIAGRAM, 600, room);
+    return { scale, height: Math.round(layout.height * scale) };
+  };
+
+  expect(drawn(height + 100)).toEqual({ scale: 1, height });
+  expect(drawn(height - 12)).toEqual({ scale: 1, height: height - 12 });
+  expect(drawn(height - 50).height).toBe(height - 50);
+  expect(drawn(50).scale).toBe(0.75);
 });
