@@ -76,7 +76,7 @@ function overflowing(page: Page, excused: string): Promise<string[]> {
       ...all(".xterm-screen, .uplot, [aria-label='Service graph'] ul")
         .filter((each) => !each.closest("section[data-open=false]"))
         .filter((each) => {
-          const pane = each.closest("section")?.getBoundingClientRect() ?? new DOMRect();
+          const pane = each.closest("section, main")?.getBoundingClientRect() ?? new DOMRect();
           const box = each.getBoundingClientRect();
           return spills(box, pane, "X") || (!each.matches(".uplot") && spills(box, pane, "Y"));
         })

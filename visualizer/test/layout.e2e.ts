@@ -143,7 +143,11 @@ soakTest(
   "the demo cuts off no label at its end, and shows a lost write whole",
   async ({ open }) => {
     const ended = await sandboxAt(DEMO, DEMO_SECONDS.end);
-    const page = await open(`/sandboxes/${ended.id}`, { token: ended.tokens.trainer });
+    const page = await open(`/sandboxes/${ended.id}/drill`, { token: ended.tokens.trainer });
+    await page.locator(".u-over").first().waitFor();
+    await inspect(page, "demo-ended-workspace");
+
+    await page.getByRole("link", { name: "Summary" }).click();
     const link = page.locator("a[href*='show=writes']").first();
     await link.waitFor();
     await inspect(page, "demo-end");
@@ -166,7 +170,7 @@ test("a lesson cuts off no label", async ({ open }) => {
   const page = await open(`/sandboxes/${id}`);
   await picture(page).getByText("store-0").waitFor();
   // A command that is pasted opens the terminal.
-  await button(page, /^(Paste )?cqlsh/)
+  await button(page, /^cqlsh/)
     .first()
     .click();
   await page.getByRole("button", { name: /^Terminal/, expanded: true }).waitFor();
