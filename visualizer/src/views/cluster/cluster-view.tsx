@@ -51,7 +51,7 @@ export default function ClusterView() {
   const tabs = tabsOf(scene, isTrainer || isOver, tab === "writes");
   const shown = (tabs.find(({ value }) => value === tab) ?? tabs[0])?.value ?? "nodes";
   const step = shown === "nodes" ? stepping.step : undefined;
-  const { nodes, links, virtualSeconds } = step ?? scene;
+  const { nodes, links } = step ?? scene;
   const switcher = tabs.length > 1 && (
     <SegmentedControl size="xs" aria-label="Show" data={tabs} value={shown} onChange={setTab} />
   );
@@ -66,7 +66,7 @@ export default function ClusterView() {
   }
   const side = (
     <div className={styles.tabs}>
-      <time className="dim">at {stopwatch(virtualSeconds, step ? 4 : 1)}</time>
+      {step && <time className="dim">at {stopwatch(step.virtualSeconds, 4)}</time>}
       {switcher}
     </div>
   );

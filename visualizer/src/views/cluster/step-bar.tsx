@@ -61,16 +61,12 @@ export function StepBar(props: {
             Stop stepping
           </Button>
         )}
+        {!step && <span className="dim">Stepping pauses the sandbox.</span>}
         {isBusy && <Loader size={14} aria-hidden />}
       </div>
       <p role="status" aria-label="What happened" aria-busy={isBusy} className={styles.sentence}>
         {notice !== undefined && <b>{notice} </b>}
-        {step?.sentence ?? (
-          <span className="dim">
-            Step through the messages to see what each node does, and why. Stepping pauses the
-            sandbox.
-          </span>
-        )}
+        {step?.sentence}
       </p>
     </div>
   );

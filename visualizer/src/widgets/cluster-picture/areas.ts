@@ -1,8 +1,8 @@
 import type { Division } from "./division";
-import { type Box, cornersOf, hullOf, type Point, type Polygon } from "./geometry";
-import type { Frame, Layout, Seat } from "./layout";
+import { cornersOf, hullOf, type Point, type Polygon } from "./geometry";
+import type { Frame, Layout } from "./layout";
 import type { Side } from "./partitions";
-import { lineHeightOf, rowsOf, type Scale, widthOf } from "./scales";
+import type { Seat } from "./seats";
 
 /** The ground on which the servers of one side of a partition stand. */
 export interface Area {
@@ -22,7 +22,7 @@ export interface Band {
  * The areas of every divided system. One shape spans the majority. Those of a side that is cut off
  * join only neighbors, so that they enclose no other server; they are drawn on top.
  */
-export function areasOf({ frames, scale }: Layout, division: Division): Area[] {
+export function areasOf({ frames }: Layout, division: Division): Area[] {
   return frames.flatMap((frame) => {
     const sides = frame.seats.map((seat) => sideOf(seat, division));
     if (!sides.some((side) => side?.isCutOff)) {
@@ -31,7 +31,7 @@ export function areasOf({ frames, scale }: Layout, division: Division): Area[] {
     return [...new Set(sides)].flatMap((side) => {
       const seats = frame.seats.filter((_, i) => sides[i] === side);
       const groups = side?.isCutOff ? neighborsAmong(seats, frame) : [seats];
-      const shapes = groups.map((group) => hullOf(group.flatMap((seat) => outlineOf(seat, scale))));
+      const shapes = groups.map((group) => hullOf(group.flatMap(outlineOf)));
       return side ? { isCutOff: side.isCutOff === true, seats, shapes } : [];
     });
   });
@@ -51,30 +51,18 @@ function neighborsAmong(seats: readonly Seat[], { seats: ring }: Frame): Seat[][
   });
 }
 
-const CIRCLE = Array.from({ length: 16 }, (_, i) => (i * Math.PI) / 8);
+const CIRCLE = Array.from({ length: 24 }, (_, i) => (i * Math.PI) / 12);
 
-function outlineOf(seat: Seat, scale: Scale): Point[] {
-  const radius = seat.label ? 1.25 * seat.radius : seat.radius;
+/** The distance from a circle with a label to the edge of its area. */
+const MARGIN = 8;
+
+function outlineOf(seat: Seat): Point[] {
+  const radius = seat.radius + (seat.text ? MARGIN : 0);
   const circle = CIRCLE.map((angle) => ({
     x: seat.x + radius * Math.cos(angle),
     y: seat.y + radius * Math.sin(angle),
   }));
-  return seat.label ? [...circle, ...cornersOf(textBoxOf(seat, seat.label, scale))] : circle;
-}
-
-/** The part of a label's room that its text takes, next to the circle. */
-function textBoxOf({ lines }: Seat, room: NonNullable<Seat["label"]>, scale: Scale): Box {
-  const width = Math.min(Math.max(...lines.map((line) => widthOf(line, scale))), room.width);
-  const height = rowsOf(lines, room.width, scale) * lineHeightOf(scale);
-  const [across, down] = (
-    { above: [0.5, 1], below: [0.5, 0], left: [1, 0.5], right: [0, 0.5] } as const
-  )[room.direction];
-  return {
-    x: room.x + across * (room.width - width),
-    y: room.y + down * (room.height - height),
-    width,
-    height,
-  };
+  return seat.text ? [...circle, ...cornersOf(seat.text)] : circle;
 }
 
 /** The bands of the servers, and one for each client; none if there is only one zone. */

@@ -3,16 +3,15 @@ import type { Preset } from "../fault-presets";
 import { ActionMenu } from "./action-menu";
 import { linkActions, nodeActions } from "./actions";
 import styles from "./cluster-picture.module.css";
-import { isCutOff } from "./division";
 import type { Drawing } from "./drawing";
 import { FigureText } from "./figure-text";
 import type { Figure } from "./figures";
 import figureStyles from "./figures.module.css";
-import { squareAround, styleOf } from "./geometry";
-import type { Seat } from "./layout";
+import { degreesOf, squareAround, styleOf } from "./geometry";
 import { hasWrongClock, isHealthy, isLeading } from "./node-text";
 import { pointAt, type Route } from "./routes";
 import type { Step } from "./scene";
+import type { Seat } from "./seats";
 
 /** The menus of the picture, of which one is open at a time. */
 export interface Menus {
@@ -58,7 +57,6 @@ export function FigureButton(props: {
   const { figure } = seat;
   const [node] = figure.servers;
   const isSelected = figure.names.includes(props.selected ?? "");
-  const isAlone = figure.names.every((name) => isCutOff(drawing.division, name));
   const look = {
     className: figureStyles.figure,
     style: styleOf(squareAround(seat, seat.radius)),
@@ -68,12 +66,7 @@ export function FigureButton(props: {
     "data-labeled": seat.label !== undefined,
     "data-clock": figure.servers.some(hasWrongClock) ? "wrong" : undefined,
     "data-marked": isSelected || figure.names.includes(props.step?.node ?? ""),
-    children: (
-      <>
-        <FigureText seat={seat} isTroubled={drawing.troubled.has(figure)} />
-        {isAlone && <span className="sr-only">, cut off</span>}
-      </>
-    ),
+    children: <FigureText seat={seat} isTroubled={drawing.troubled.has(figure)} />,
   };
   if (node && menus && figure.names.length === 1) {
     return (
@@ -132,17 +125,28 @@ function LinkItems(props: { figure: Figure; routes: readonly Route[]; menus: Men
 export function WireLabel({ route, menus }: { route: Route; menus: Menus | undefined }) {
   const { wire } = route;
   const { x, y } = pointAt(route, route.faultAt);
+  const degrees = degreesOf(route.start, route.end) + (wire.toward === wire.a ? 180 : 0);
   const name = `Link between ${wire.a.id} and ${wire.b.id}`;
   return (
     <>
       {wire.fault !== "" && !wire.isInGap && (
+        <span className="sr-only">
+          {name}: {wire.fault}
+        </span>
+      )}
+      {route.hasLabel && (
         <span
-          className={route.hasLabel ? styles.fault : "sr-only"}
+          className={styles.fault}
           style={{ left: x, top: y }}
           data-state={wire.state}
+          aria-hidden
         >
-          <span className="sr-only">{name}: </span>
-          {wire.fault}
+          {wire.effects}
+          {wire.toward && (
+            <svg viewBox="0 0 12 12" style={{ rotate: `${degrees}deg` }}>
+              <path d="M1 6h10M7 2l4 4-4 4" />
+            </svg>
+          )}
         </span>
       )}
       {menus?.open === wire.id && (

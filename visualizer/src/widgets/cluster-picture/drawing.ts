@@ -28,7 +28,7 @@ const MAX_WIRES = 72;
 export function draw(scene: Scene, room: Size): Drawing {
   const facts = factsOf(scene);
   const division = divisionOf(scene);
-  const layout = layOut(scene, facts, room);
+  const layout = layOut(scene, facts, division, room);
   const areas = areasOf(layout, division);
   const figures = layout.seats.map(({ figure }) => figure);
   const wires = wiresOf(scene, figures, division);

@@ -2,8 +2,8 @@ import type { Machine } from "../../state/cluster-map";
 import { type Figure, stemOf } from "./figures";
 import styles from "./figures.module.css";
 import type { Line } from "./labels";
-import type { Seat } from "./layout";
 import { hasWrongClock, isHealthy, isLeading } from "./node-text";
+import type { Seat } from "./seats";
 import { SHAPES } from "./shapes";
 
 const ICONS = {
@@ -40,6 +40,7 @@ export function FigureText(props: { seat: Seat; isTroubled: boolean }) {
       <span className={styles.circle}>
         {label ? <Emblem node={figure.servers[0]} /> : <span aria-hidden>{numberOf(figure)}</span>}
       </span>
+      {label && <Timer node={figure.servers[0]} />}
       {figure.servers.some(isLeading) && <Badge icon="crown" />}
       {figure.servers.some(hasWrongClock) && <Badge icon="clock" />}
       {isPartlyFailed && <Badge icon="cross" />}
@@ -78,6 +79,22 @@ function Emblem({ node }: { node: Machine | undefined }) {
       <small className={styles.word}>term </small>
       <b>{node.consensus.term}</b>
     </>
+  );
+}
+
+/** The time until a voter starts an election, as an arc around its circle. */
+function Timer({ node }: { node: Machine | undefined }) {
+  const timer = node && isHealthy(node) ? node.voter?.timer : undefined;
+  return (
+    timer && (
+      <svg className={styles.timer} viewBox="-50 -50 100 100" aria-hidden>
+        <circle
+          r="46"
+          pathLength={timer.timeoutSeconds}
+          strokeDasharray={`${timer.remainingSeconds} ${timer.timeoutSeconds}`}
+        />
+      </svg>
+    )
   );
 }
 

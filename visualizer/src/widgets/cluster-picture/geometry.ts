@@ -17,6 +17,10 @@ export const styleOf = ({ x, y, width, height }: Box) => ({ left: x, top: y, wid
 
 export const distance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y);
 
+/** The direction from one point to another, clockwise from the right. */
+export const degreesOf = (from: Point, to: Point) =>
+  (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+
 export const overlap = (a: Box, b: Box) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 

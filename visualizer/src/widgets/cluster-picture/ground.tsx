@@ -1,4 +1,3 @@
-import { useId } from "react";
 import { SERIES } from "../../base/palette";
 import { type Area, bandsOf } from "./areas";
 import styles from "./cluster-picture.module.css";
@@ -12,20 +11,9 @@ export const zoneColor = (index: number) => ZONE_COLORS[index % ZONE_COLORS.leng
 
 /** What lies below the links: the frames of the systems, the sides of a partition and the zones. */
 export function Ground({ drawing: { layout, areas } }: { drawing: Drawing }) {
-  const stripes = useId();
   const pathOf = ({ shapes }: Area) => shapes.map((shape) => `${lineThrough(shape)}z`).join("");
   return (
     <svg className={styles.ground} width={layout.width} height={layout.height} aria-hidden>
-      <pattern
-        id={stripes}
-        width="7"
-        height="7"
-        patternUnits="userSpaceOnUse"
-        patternTransform="rotate(45)"
-      >
-        <rect width="7" height="7" className={styles.stripeGap} />
-        <rect width="4.5" height="7" className={styles.stripe} />
-      </pattern>
       {layout.frames.map(({ system, x, y, width, height }) => (
         <rect
           key={system.servers[0]?.name}
@@ -38,9 +26,7 @@ export function Ground({ drawing: { layout, areas } }: { drawing: Drawing }) {
         .toSorted((a, b) => Number(a.isCutOff) - Number(b.isCutOff))
         .map((area) => (
           <g key={area.seats[0]?.figure.id} data-cut-off={area.isCutOff}>
-            {area.isCutOff && (
-              <path className={styles.border} stroke={`url(#${stripes})`} d={pathOf(area)} />
-            )}
+            {area.isCutOff && <path className={styles.border} d={pathOf(area)} />}
             <path className={styles.area} d={pathOf(area)} />
           </g>
         ))}

@@ -1,20 +1,16 @@
+import type { Division } from "./division";
 import { clientsOf, type Figure, figuresOf, type System, systemsOf, zonesOf } from "./figures";
 import { type Box, distance, type Size } from "./geometry";
-import { type Facts, type Line, nameOf } from "./labels";
-import { CROWDED, type Place, placeAt, ringIn } from "./ring";
+import { type Facts, nameOf } from "./labels";
+import { CROWDED, placeAt, ringIn } from "./ring";
 import { labelSizeOf, lineHeightOf, type Scale, SCALES, smallRadiusOf, widthOf } from "./scales";
 import type { Scene } from "./scene";
+import { namesZones, type Seat, seatsOf, type Subjects } from "./seats";
 
 /*
  * Each system has a frame, in which its servers stand in a ring. The clients stand between the
- * frames. Links and partitions play no part in this, so a server keeps its place when it is cut off.
+ * frames. Links and partitions decide no place, so a server keeps its place when it is cut off.
  */
-
-export interface Seat extends Place {
-  readonly figure: Figure;
-  /** The text of its label. */
-  readonly lines: readonly Line[];
-}
 
 export interface Frame extends Box {
   readonly system: System;
@@ -34,11 +30,9 @@ export interface Layout extends Size {
 }
 
 /** What there is to place. */
-interface Cast {
+interface Cast extends Subjects {
   readonly systems: readonly System[];
   readonly clients: readonly Figure[];
-  readonly facts: Facts;
-  readonly zones: readonly string[];
 }
 
 /** The frames are in rows of `columns`. The clients have a column or a row of their own. */
@@ -60,12 +54,13 @@ const MIN_FRAME_WIDTH = 100;
 const COLUMN_BONUS = 1.4;
 
 /** Uses the best scale that fits. If none does, the layout is larger than the room. */
-export function layOut(scene: Scene, facts: Facts, room: Size): Layout {
+export function layOut(scene: Scene, facts: Facts, division: Division, room: Size): Layout {
   const zones = zonesOf([...scene.nodes, ...(scene.picture?.clients ?? [])]);
   const cast = {
     systems: systemsOf(scene.nodes),
     clients: clientsOf(scene),
     facts,
+    division,
     zones: zones.length > 1 ? zones : [],
   };
   let size = room;
@@ -154,22 +149,24 @@ function weightOf({ servers: { length } }: System): number {
   if (length === 1) {
     return 1.1;
   }
-  return length < CROWDED ? 1.7 + 0.1 * length : 3.2;
+  return length < CROWDED ? 1.55 + 0.15 * length : 3.2;
 }
 
 function frameOf(system: System, box: Box, cast: Cast, scale: Scale): Frame | undefined {
   const { servers } = system;
   const figures = figuresOf(system, scale.maxFigures);
   const hasLabels = servers.length <= scale.maxLabeled;
-  const hasZone = scale.isRoomy && cast.zones.length > 0;
+  const hasZone = namesZones(cast, scale);
   const captionRows = box.width < WIDE_FRAME && servers.length > 1 ? 2 : 1;
   const remarkRows = hasLabels ? 0 : Math.min(Math.floor(servers.length / 2), 2);
   const footHeight = CAPTION_HEIGHT * (captionRows + remarkRows) + PADDING / 2;
+  // Circles without labels would touch the title.
+  const top = TITLE_HEIGHT + (hasLabels ? 0 : PADDING);
   const room = {
     x: box.x + PADDING,
-    y: box.y + TITLE_HEIGHT,
+    y: box.y + top,
     width: box.width - 2 * PADDING,
-    height: box.height - TITLE_HEIGHT - footHeight - PADDING,
+    height: box.height - top - footHeight - PADDING,
   };
   const places = hasLabels
     ? ringIn(room, figures.length, scale.radius, labelSizeOf(servers, cast.facts, scale, hasZone))
@@ -178,29 +175,12 @@ function frameOf(system: System, box: Box, cast: Cast, scale: Scale): Frame | un
   if (!places || !fitsTitle || box.width < MIN_FRAME_WIDTH) {
     return undefined;
   }
-  return { ...box, system, footHeight, seats: seatsOf(figures, places, cast.facts, hasZone) };
+  return { ...box, system, footHeight, seats: seatsOf(figures, places, cast, scale) };
 }
 
-function seatsOf(
-  figures: readonly Figure[],
-  places: Place[],
-  facts: Facts,
-  hasZone: boolean,
-): Seat[] {
-  return figures.flatMap((figure, i) => {
-    const lines: Line[] = [
-      { kind: "name", text: nameOf(figure) },
-      ...(figure.names.length === 1 ? (facts.get(figure.id) ?? []) : []),
-      ...(hasZone && figure.zone !== "" ? [{ kind: "zone", text: figure.zone } as const] : []),
-    ];
-    const place = places[i];
-    return place ? { ...place, figure, lines } : [];
-  });
-}
-
-function clientLabelOf({ clients, zones }: Cast, scale: Scale): Size {
-  const hasZone = scale.isRoomy && zones.length > 0;
-  const widths = clients.flatMap((client) => [
+function clientLabelOf(cast: Cast, scale: Scale): Size {
+  const hasZone = namesZones(cast, scale);
+  const widths = cast.clients.flatMap((client) => [
     widthOf({ kind: "name", text: nameOf(client) }, scale),
     widthOf({ kind: "zone", text: hasZone ? client.zone : "" }, scale),
   ]);
@@ -208,7 +188,7 @@ function clientLabelOf({ clients, zones }: Cast, scale: Scale): Size {
 }
 
 function clientSeats(plan: Plan, cast: Cast, scale: Scale, lane: Box): Seat[] | undefined {
-  const { clients, facts, zones } = cast;
+  const { clients } = cast;
   const label = clientLabelOf(cast, scale);
   const radius = smallRadiusOf(scale);
   const [axis, length] =
@@ -222,5 +202,5 @@ function clientSeats(plan: Plan, cast: Cast, scale: Scale, lane: Box): Seat[] | 
     const at = { ...middle, [axis]: lane[axis] + (i + 0.5) * step - label[length] / 2 };
     return placeAt(at, radius, axis === "y" ? "below" : "right", label);
   });
-  return seatsOf(clients, places, facts, scale.isRoomy && zones.length > 0);
+  return seatsOf(clients, places, cast, scale);
 }

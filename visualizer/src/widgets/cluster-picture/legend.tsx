@@ -11,6 +11,7 @@ export function Legend(props: { scene: Scene; drawing: Drawing; canAct: boolean 
   const { seats, zones, scale } = drawing.layout;
   const hasBareTerms =
     !scale.isRoomy && seats.some(({ label, figure }) => label && figure.servers[0]?.consensus);
+  const hasTimers = seats.some(({ label, figure }) => label && figure.servers[0]?.voter?.timer);
   return (
     <p className={styles.legend}>
       {zones.map((zone, i) => (
@@ -22,6 +23,11 @@ export function Legend(props: { scene: Scene; drawing: Drawing; canAct: boolean 
         <span>
           <i data-mark="peer" /> message <i data-mark="client" /> of a client <i data-mark="lost" />{" "}
           lost
+        </span>
+      )}
+      {hasTimers && (
+        <span>
+          <i data-mark="timer" /> election timer
         </span>
       )}
       {hasBareTerms && <span>Numbers are terms.</span>}

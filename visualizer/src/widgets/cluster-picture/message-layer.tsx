@@ -4,19 +4,27 @@ import { useEffect, useMemo, useRef } from "react";
 import { readColors } from "../../base/palette";
 import { prepareCanvas } from "../canvas";
 import styles from "./cluster-picture.module.css";
+import type { Layout } from "./layout";
 import { type Dot, dotsAt, streamsOf } from "./messages";
 import type { Route } from "./routes";
 
 const COLORS = ["accent", "ok", "alert"] as const;
 
+/** The corners of a message between servers: how far each is ahead of its center, and aside. */
+const ARROWHEAD = [
+  [5, 0],
+  [-4, 4],
+  [-2, 0],
+  [-4, -4],
+] as const;
+
 /** Draws the messages. They stand still while time does, and if the user prefers reduced motion. */
 export function MessageLayer(props: {
   routes: readonly Route[];
-  width: number;
-  height: number;
+  layout: Layout;
   isMoving: boolean;
 }) {
-  const { routes, width, height } = props;
+  const { routes, layout } = props;
   const prefersStill = useReducedMotion(false, { getInitialValueInEffect: false });
   const streams = useMemo(() => streamsOf(routes), [routes]);
   const isMoving = props.isMoving && streams.length > 0 && !prefersStill;
@@ -25,6 +33,8 @@ export function MessageLayer(props: {
   const seconds = useRef(0);
 
   useEffect(() => {
+    const { width, height, seats } = layout;
+    const texts = seats.flatMap(({ text }) => text ?? []);
     const canvas = prepareCanvas(element.current, width, height);
     if (!canvas) {
       return undefined;
@@ -37,6 +47,10 @@ export function MessageLayer(props: {
       for (const dot of dotsAt(streams, seconds.current)) {
         drawDot(canvas, dot, colors);
       }
+      // Messages pass behind the labels.
+      for (const text of texts) {
+        canvas.clearRect(text.x, text.y, text.width, text.height);
+      }
       if (isMoving) {
         seconds.current = (performance.now() - origin) / 1000;
         frame = requestAnimationFrame(draw);
@@ -46,14 +60,14 @@ export function MessageLayer(props: {
     return () => {
       cancelAnimationFrame(frame);
     };
-  }, [streams, width, height, isMoving, scheme]);
+  }, [streams, layout, isMoving, scheme]);
 
   return <canvas ref={element} className={styles.messages} aria-hidden />;
 }
 
 function drawDot(
   canvas: CanvasRenderingContext2D,
-  { x, y, isLost, isOfClient, opacity }: Dot,
+  { x, y, heading, isLost, isOfClient, opacity }: Dot,
   colors: Record<(typeof COLORS)[number], string>,
 ): void {
   canvas.globalAlpha = opacity;
@@ -73,7 +87,12 @@ function drawDot(
     canvas.stroke();
   } else {
     canvas.fillStyle = colors.accent;
-    canvas.arc(x, y, 3, 0, 2 * Math.PI);
+    for (const [ahead, aside] of ARROWHEAD) {
+      canvas.lineTo(
+        x + ahead * heading.x - aside * heading.y,
+        y + ahead * heading.y + aside * heading.x,
+      );
+    }
     canvas.fill();
   }
 }

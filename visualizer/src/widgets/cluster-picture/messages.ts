@@ -57,8 +57,8 @@ export function streamsOf(routes: readonly Route[]): Stream[] {
 function streamOf(route: Route, flow: Flow, isReverse: boolean, phaseSeconds: number): Stream {
   const [start, end] = isReverse ? [route.end, route.start] : [route.start, route.end];
   const length = Math.max(distance(start, end), 1);
-  const [before, after] =
-    route.wire.state === "cut" ? looseEnds(route) : [route.faultAt, route.faultAt];
+  const isOpen = route.hasLabel || (route.wire.state === "cut" && !route.wire.isInGap);
+  const [before, after] = isOpen ? looseEnds(route) : [route.faultAt, route.faultAt];
   return {
     start,
     end,

@@ -6,12 +6,12 @@ import { draw } from "./drawing";
 import { type Figure, systemsOf } from "./figures";
 import { type Box, contains, distance, overlap, type Size } from "./geometry";
 import { remarksOf, userCopyOf } from "./labels";
-import type { Seat } from "./layout";
 import { dotsAt, streamsOf } from "./messages";
 import { boxesOf } from "./ring";
 import { pointAt, routeAt } from "./routes";
 import { lineHeightOf, rowsOf } from "./scales";
 import type { FaultyLink, Scene } from "./scene";
+import type { Seat } from "./seats";
 import { node } from "./test-node";
 import { hubOf, wiresOf } from "./wires";
 
@@ -129,6 +129,22 @@ describe("the picture", () => {
     expect(faultsOf(sceneOf(voters(3), [cut(back)]))).toEqual([
       "etcd-0 etcd-1: Cut only toward etcd-0",
     ]);
+    const towardOf = (links: FaultyLink[]) => drawn(sceneOf(voters(3), links)).wires[0]?.toward?.id;
+    expect([[there], [back], [there, back]].map((links) => towardOf(links.map(lossy)))).toEqual([
+      "etcd-1",
+      "etcd-0",
+      undefined,
+    ]);
+  });
+
+  it("labels a fault of many links only where that covers no other label", () => {
+    const links = pairsOf(namesOf(5)).map(lossy);
+    const { routes } = drawn(sceneOf(voters(5), links), { width: 450, height: 300 });
+    const labels = routes
+      .filter(({ hasLabel }) => hasLabel)
+      .map((route) => ({ ...pointAt(route, route.faultAt), width: 64, height: 18 }));
+    expect(labels.length).toBeGreaterThan(0);
+    expect(labels.filter((a) => labels.some((b) => a !== b && overlap(a, b)))).toEqual([]);
   });
 
   it("does not call the links of a machine without power a partition", () => {
@@ -170,7 +186,7 @@ describe("the picture", () => {
       ["30s behind", ["etcd-7"]],
     ]);
     expect([...troubled].map(({ names }) => names.includes("etcd-9"))).toEqual([true]);
-    expect(routes.filter(({ hasLabel }) => hasLabel).length).toBeLessThanOrEqual(2);
+    expect(routes.filter(({ hasLabel }) => hasLabel).length).toBeLessThanOrEqual(8);
     expect(dotsAt(streamsOf(routes), 0).length).toBeLessThanOrEqual(80);
   });
 

@@ -24,9 +24,9 @@ const LABEL_GAP = 5;
 /** The least distance between two centers, in radii. It leaves room for the border of a side. */
 const MIN_SPACING = 3.3;
 
-/** How far a ring may differ from a circle, as the ratio of its two radii. */
-const MAX_WIDENING = 1.7;
-const MAX_HEIGHTENING = 1.15;
+/** How far a ring may differ from a circle, as the ratio of its radii. A flat one is a last resort. */
+const WIDENINGS = [1.4, 1.8, 2.2];
+const HEIGHTENING = 1.25;
 
 /** From this many figures, those at the sides have neighbors above and below them. */
 export const CROWDED = 7;
@@ -44,22 +44,31 @@ export function ringIn(room: Box, count: number, radius: number, label?: Size) {
   const limit = radius * (3 + count);
   const across = Math.min(largestRadius(spokes, room, "x", "width"), limit);
   const down = Math.min(largestRadius(spokes, room, "y", "height"), limit);
-  const radii = {
-    x: Math.min(across, MAX_WIDENING * down),
-    y: Math.min(down, MAX_HEIGHTENING * across),
-  };
-  const around = (center: Point) =>
-    spokes.map(({ unit, direction }) => {
-      const at = { x: center.x + radii.x * unit.x, y: center.y + radii.y * unit.y };
-      return keepToItsHalf(placeAt(at, radius, direction, label), center.x);
-    });
-  const bounds = boundsOf(around({ x: 0, y: 0 }).map(extentOf).flatMap(cornersOf));
-  const places = around({
-    x: room.x + (room.width - bounds.width) / 2 - bounds.x,
-    y: room.y + (room.height - bounds.height) / 2 - bounds.y,
-  });
-  const isInside = bounds.width <= room.width + 0.5 && bounds.height <= room.height + 0.5;
-  return radii.x > 0 && radii.y > 0 && isInside && areApart(places) ? places : undefined;
+  if (across <= 0 || down <= 0) {
+    return undefined;
+  }
+  for (const widening of WIDENINGS) {
+    const radii = { x: Math.min(across, widening * down), y: Math.min(down, HEIGHTENING * across) };
+    const places = centerIn(room, (center) =>
+      spokes.map(({ unit, direction }) => {
+        const at = { x: center.x + radii.x * unit.x, y: center.y + radii.y * unit.y };
+        return keepToItsHalf(placeAt(at, radius, direction, label), center.x);
+      }),
+    );
+    if (places && areApart(places)) {
+      return places;
+    }
+  }
+  return undefined;
+}
+
+/** The places around the center that puts them in the middle of a room, if they fit it. */
+function centerIn(room: Box, around: (center: Point) => Place[]): Place[] | undefined {
+  const bounds = boundsOf(around({ x: 0, y: 0 }).flatMap(boxesOf).flatMap(cornersOf));
+  const spare = { x: room.width - bounds.width, y: room.height - bounds.height };
+  return Math.min(spare.x, spare.y) > -0.5
+    ? around({ x: room.x + spare.x / 2 - bounds.x, y: room.y + spare.y / 2 - bounds.y })
+    : undefined;
 }
 
 export function placeAt(at: Point, radius: number, direction: Direction, label?: Size): Place {

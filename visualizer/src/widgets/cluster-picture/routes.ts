@@ -1,6 +1,15 @@
 import type { Area } from "./areas";
-import { contains, distance, lineThrough, type Point } from "./geometry";
-import type { Layout, Seat } from "./layout";
+import {
+  type Box,
+  contains,
+  distance,
+  lineThrough,
+  overlap,
+  type Point,
+  squareAround,
+} from "./geometry";
+import type { Layout } from "./layout";
+import type { Seat } from "./seats";
 import { isRunning, type Wire } from "./wires";
 
 /** Where a wire runs: straight from the circle of its figure `a` to that of its figure `b`. */
@@ -20,10 +29,10 @@ type Segment = Pick<Route, "start" | "end">;
 
 /** The places for a label, the best first. */
 const LABEL_PLACES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
-const LABEL_SIZE = { width: 80, height: 20 };
+const LABEL_SIZE = { perCharacter: 6.5, padding: 12, arrow: 14, height: 18 };
 
-/** If more links are faulty, only the first with each kind of fault has a label. */
-const MAX_LABELS = 6;
+/** More labels would hide the links. */
+const MAX_LABELS = 8;
 
 /** Messages to a machine that is not running end just before it. */
 const DOORSTEP = 0.85;
@@ -33,14 +42,7 @@ const CLEARANCE = 3;
 
 export function routesOf(wires: readonly Wire[], layout: Layout, areas: readonly Area[]): Route[] {
   const seatOf = new Map(layout.seats.map((seat) => [seat.figure, seat]));
-  const faulty = wires.filter(({ fault, isInGap }) => fault !== "" && !isInGap);
-  const labeled = faulty
-    .filter(
-      (wire) =>
-        faulty.length <= MAX_LABELS || faulty.find(({ fault }) => fault === wire.fault) === wire,
-    )
-    .slice(0, MAX_LABELS);
-  const labels: Point[] = [];
+  const placeLabel = labelPlacer(layout);
   return wires.flatMap((wire) => {
     const [a, b] = [seatOf.get(wire.a), seatOf.get(wire.b)];
     if (!a || !b) {
@@ -48,9 +50,9 @@ export function routesOf(wires: readonly Wire[], layout: Layout, areas: readonly
     }
     const segment = segmentOf(a, b);
     const isInner = layout.frames.some(({ seats }) => seats.includes(a) && seats.includes(b));
-    const hasLabel = labeled.includes(wire);
-    const faultAt = hasLabel ? placeLabel(segment, labels) : placeFault(wire, a, b, areas);
-    return { wire, ...segment, isInner, faultAt, hasLabel };
+    const labelAt = wire.fault === "" || wire.isInGap ? undefined : placeLabel(wire, segment);
+    const faultAt = labelAt ?? placeFault(wire, a, b, areas);
+    return { wire, ...segment, isInner, faultAt, hasLabel: labelAt !== undefined };
   });
 }
 
@@ -80,7 +82,7 @@ export function pathOf(route: Route, from = 0, to = 1): string {
   return lineThrough([pointAt(route, from), pointAt(route, to)]);
 }
 
-/** The two loose ends of a route that is cut, as fractions of the way. */
+/** The two ends of the gap that a cut or a label leaves in a route, as fractions of the way. */
 export function looseEnds(route: Route): [number, number] {
   const half = (route.hasLabel ? 24 : 12) / lengthOf(route);
   return [Math.max(route.faultAt - half, 0), Math.min(route.faultAt + half, 1)];
@@ -97,7 +99,7 @@ function segmentOf(a: Seat, b: Seat): Segment {
 const STEPS = Array.from({ length: 50 }, (_, i) => i / 50);
 
 /** The distance from the shapes of an area to the middle of its border. */
-const BORDER = 6;
+const BORDER = 4;
 
 function placeFault(wire: Wire, a: Seat, b: Seat, areas: readonly Area[]): number {
   if (wire.state === "dead") {
@@ -114,16 +116,27 @@ function placeFault(wire: Wire, a: Seat, b: Seat, areas: readonly Area[]): numbe
   return wire.isInGap ? (exitOf(a, b) ?? 1 - (exitOf(b, a) ?? 0.5)) : 0.5;
 }
 
-/** @param labels the labels that have a place so far; the new one is added */
-function placeLabel(segment: Segment, labels: Point[]): number {
-  const overlaps = (t: number) => {
-    const { x, y } = pointAt(segment, t);
-    return labels.filter(
-      (other) =>
-        Math.abs(other.x - x) < LABEL_SIZE.width && Math.abs(other.y - y) < LABEL_SIZE.height,
-    ).length;
+/**
+ * Finds a place for the label of each fault in turn, as a fraction of the way. A label that would
+ * cover something is left out, unless it is the first with its text.
+ */
+function labelPlacer({ seats }: Layout) {
+  const taken = seats.flatMap((seat) => [squareAround(seat, seat.radius), seat.text ?? []].flat());
+  const shown: string[] = [];
+  return ({ effects, toward }: Wire, segment: Segment): number | undefined => {
+    const { perCharacter, padding, arrow, height } = LABEL_SIZE;
+    const width = perCharacter * effects.length + padding + (toward ? arrow : 0);
+    const boxAt = (t: number): Box => {
+      const { x, y } = pointAt(segment, t);
+      return { x: x - width / 2, y: y - height / 2, width, height };
+    };
+    const covered = (t: number) => taken.filter((box) => overlap(box, boxAt(t))).length;
+    const place = LABEL_PLACES.reduce((best, t) => (covered(t) < covered(best) ? t : best));
+    if (shown.length >= MAX_LABELS || (covered(place) > 0 && shown.includes(effects))) {
+      return undefined;
+    }
+    taken.push(boxAt(place));
+    shown.push(effects);
+    return place;
   };
-  const place = LABEL_PLACES.reduce((best, t) => (overlaps(t) < overlaps(best) ? t : best));
-  labels.push(pointAt(segment, place));
-  return place;
 }

@@ -25,13 +25,15 @@ const SIZES = [
   { radius: 13, text: "caption", isRoomy: false },
 ] as const;
 
+const TINY = { radius: 11, text: "caption", isRoomy: false } as const;
+
 /** The best first. */
 export const SCALES: readonly Scale[] = [
   ...[12, 6].flatMap((maxLabeled) =>
     SIZES.map((size) => ({ ...size, maxLabeled, maxFigures: 24 })),
   ),
   ...[24, 16, 10, 6].flatMap((maxFigures) =>
-    SIZES.slice(-2).map((size) => ({ ...size, maxLabeled: 0, maxFigures })),
+    [...SIZES.slice(-2), TINY].map((size) => ({ ...size, maxLabeled: 0, maxFigures })),
   ),
 ];
 

@@ -73,7 +73,7 @@ const Layers = memo(function Layers(props: SceneProps & { drawing: Drawing }) {
     <div className={styles.drawing} style={{ width, height, ...type }} data-roomy={scale.isRoomy}>
       <Ground drawing={drawing} />
       <WireLayer layout={layout} routes={routes} step={step} choose={menus?.setOpen} />
-      <MessageLayer {...{ width, height, routes }} isMoving={props.isMoving === true && !step} />
+      <MessageLayer {...{ layout, routes }} isMoving={props.isMoving === true && !step} />
       {layout.frames.map((frame) => (
         <FrameText
           key={frame.system.servers[0]?.name}

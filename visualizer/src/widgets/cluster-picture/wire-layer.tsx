@@ -1,10 +1,11 @@
-import { type MouseEvent, useState } from "react";
+import { type MouseEvent, useId, useState } from "react";
 import styles from "./cluster-picture.module.css";
+import { type Box, degreesOf } from "./geometry";
 import type { Layout } from "./layout";
 import { looseEnds, pathOf, type Route, routeAt } from "./routes";
 import type { Step } from "./scene";
 
-/** The links. The picture repeats their faults as text. */
+/** The links, which pass behind the labels. The picture repeats their faults as text. */
 export function WireLayer(props: {
   layout: Layout;
   routes: readonly Route[];
@@ -17,6 +18,8 @@ export function WireLayer(props: {
   const byState = routes.toSorted(
     (a, b) => Number(a.wire.fault !== "") - Number(b.wire.fault !== ""),
   );
+  const aroundLabels = useId();
+  const texts = layout.seats.flatMap(({ text }) => text ?? []);
   const [hovered, setHovered] = useState<string>();
   // A command names one machine at each end.
   const clickable = routes.filter(
@@ -46,21 +49,31 @@ export function WireLayer(props: {
         }
       }}
     >
-      {byState.map((route) => (
-        <g
-          key={route.wire.id}
-          data-wire={route.wire.id}
-          data-state={route.wire.isInGap ? "partitioned" : route.wire.state}
-          data-inner={route.isInner}
-        >
-          <path className={styles.wire} d={visiblePath(route)} />
-          {route.wire.id === hovered && <path className={styles.hovered} d={pathOf(route)} />}
-        </g>
-      ))}
+      <clipPath id={aroundLabels}>
+        <path
+          clipRule="evenodd"
+          d={[{ x: 0, y: 0, ...layout }, ...texts].map(outlineOf).join("")}
+        />
+      </clipPath>
+      <g clipPath={`url(#${aroundLabels})`}>
+        {byState.map((route) => (
+          <g
+            key={route.wire.id}
+            data-wire={route.wire.id}
+            data-state={route.wire.isInGap ? "partitioned" : route.wire.state}
+            data-inner={route.isInner}
+          >
+            <path className={styles.wire} d={visiblePath(route)} />
+            {route.wire.id === hovered && <path className={styles.hovered} d={pathOf(route)} />}
+          </g>
+        ))}
+      </g>
       {step && <Arrow routes={routes} step={step} />}
     </svg>
   );
 }
+
+const outlineOf = ({ x, y, width, height }: Box) => `M${x} ${y}h${width}v${height}h${-width}z`;
 
 function visiblePath(route: Route): string {
   if (route.wire.state !== "cut") {
@@ -82,7 +95,7 @@ function Arrow({ routes, step }: { routes: readonly Route[]; step: Step }) {
   }
   const isReverse = route.wire.b.names.includes(sender);
   const [tail, tip] = isReverse ? [route.end, route.start] : [route.start, route.end];
-  const degrees = (Math.atan2(tip.y - tail.y, tip.x - tail.x) * 180) / Math.PI;
+  const degrees = degreesOf(tail, tip);
   return (
     <g className={styles.arrow}>
       <path d={pathOf(route)} fill="none" />

@@ -15,6 +15,10 @@ export interface Wire {
   readonly state: "healthy" | "dead" | "cut" | "impaired";
   /** Its faults in words; empty if it has none. */
   readonly fault: string;
+  /** The same without directions and counts, for a label. */
+  readonly effects: string;
+  /** The end toward which it is faulty, if the other direction works. */
+  readonly toward: Figure | undefined;
   /** Whether its only faults are the cuts of a partition, whose border explains them. */
   readonly isInGap: boolean;
   /** From `a` to `b`, and back. */
@@ -122,6 +126,8 @@ function wireOf(
     b,
     state,
     fault: isReport && hasFault ? "No contact" : faultsOf(a, b, there, back),
+    effects: isReport && hasFault ? "No contact" : [...new Set(faults.map(faultText))].join(", "),
+    toward: isReport ? undefined : towardOf(a, b, there, back),
     isInGap: isExplained && (state === "cut" || isShared),
     flows: [flowOf(there, a, b, seconds), flowOf(back, b, a, seconds)],
   };
@@ -132,6 +138,14 @@ const isKnown = ({ connections, faults }: Direction) => connections.length + fau
 function isCut({ connections, faults }: Direction): boolean {
   const cuts = new Set(faults.filter(({ cut }) => cut).map(({ from, to }) => `${from} ${to}`));
   return cuts.size > 0 && connections.every(({ from, to }) => cuts.has(`${from} ${to}`));
+}
+
+function towardOf(a: Figure, b: Figure, there: Direction, back: Direction): Figure | undefined {
+  const [isThereFaulty, isBackFaulty] = [there, back].map(({ faults }) => faults.length > 0);
+  if (isThereFaulty === isBackFaulty || !isKnown(there) || !isKnown(back)) {
+    return undefined;
+  }
+  return isThereFaulty ? b : a;
 }
 
 /** Names the direction unless both have the same faults. */
