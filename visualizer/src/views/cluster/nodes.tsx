@@ -40,7 +40,7 @@ export function Nodes(props: {
         />
       )}
       <div className={styles.groups}>
-        <div className={styles.picture}>
+        <div className={styles.picture} data-stepping={step !== undefined}>
           <ClusterPicture scene={shown} step={step} selected={selected} select={select} />
         </div>
         {[...byRole(nodes)].map(([role, members]) => (

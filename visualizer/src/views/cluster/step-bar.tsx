@@ -54,7 +54,7 @@ export function StepBar(props: {
         )}
         <NativeSelect aria-label="Messages to follow" data={FOLLOW} {...field("follow")} />
         {props.hasKeys && (
-          <TextInput aria-label="Key" placeholder="Any key" w={110} {...field("key")} />
+          <TextInput aria-label="Key" placeholder="Any key" w={88} {...field("key")} />
         )}
         {step && (
           <Button size="compact-xs" variant="default" onClick={stepping.leave}>

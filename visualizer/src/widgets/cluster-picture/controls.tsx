@@ -12,6 +12,7 @@ import { hasWrongClock, isHealthy, isLeading } from "./node-text";
 import { pointAt, type Route } from "./routes";
 import type { Step } from "./scene";
 import type { Seat } from "./seats";
+import { hasOwnFault } from "./wires";
 
 /** The menus of the picture, of which one is open at a time. */
 export interface Menus {
@@ -129,7 +130,7 @@ export function WireLabel({ route, menus }: { route: Route; menus: Menus | undef
   const name = `Link between ${wire.a.id} and ${wire.b.id}`;
   return (
     <>
-      {wire.fault !== "" && !wire.isInGap && (
+      {hasOwnFault(wire) && (
         <span className="sr-only">
           {name}: {wire.fault}
         </span>

@@ -7,7 +7,7 @@ import { type Layout, layOut } from "./layout";
 import { spread } from "./messages";
 import { type Route, routesOf } from "./routes";
 import type { Scene } from "./scene";
-import { hubOf, troubledWithin, type Wire, wiresOf } from "./wires";
+import { hasOwnFault, hubOf, troubledWithin, type Wire, wiresOf } from "./wires";
 
 /** Everything that the picture of a scene shows, and where. */
 export interface Drawing {
@@ -55,8 +55,6 @@ export function draw(scene: Scene, room: Size): Drawing {
     ]),
   };
 }
-
-const hasOwnFault = ({ fault, isInGap }: Wire) => fault !== "" && !isInGap;
 
 /**
  * The wires to draw: first the faulty ones, then those between figures with labels, then the

@@ -30,6 +30,9 @@ export interface Stream {
 const TRAVEL_SECONDS = 1.8;
 const MAX_DOTS_PER_FLOW = 2;
 
+/** The distance of a message from its link, so that those in opposite directions pass. */
+const LANE = 3;
+
 /** This bounds the work for each frame. */
 const MAX_STREAMS = 40;
 
@@ -46,7 +49,7 @@ export function streamsOf(routes: readonly Route[]): Stream[] {
   return routes
     .flatMap((route, i) =>
       route.wire.flows.map((flow, direction) =>
-        streamOf(route, flow, direction === 1, 7.3 * (2 * i + direction)),
+        streamOf(route, flow, direction === 1, 100 * spread(2 * i + direction)),
       ),
     )
     .filter(({ count }) => count > 0)
@@ -57,12 +60,14 @@ export function streamsOf(routes: readonly Route[]): Stream[] {
 function streamOf(route: Route, flow: Flow, isReverse: boolean, phaseSeconds: number): Stream {
   const [start, end] = isReverse ? [route.end, route.start] : [route.start, route.end];
   const length = Math.max(distance(start, end), 1);
-  const isOpen = route.hasLabel || (route.wire.state === "cut" && !route.wire.isInGap);
+  const isOpen = route.hasLabel || (route.wire.state === "cut" && !route.wire.isPartitioned);
   const [before, after] = isOpen ? looseEnds(route) : [route.faultAt, route.faultAt];
+  const heading = { x: (end.x - start.x) / length, y: (end.y - start.y) / length };
+  const keepRight = ({ x, y }: Point) => ({ x: x - LANE * heading.y, y: y + LANE * heading.x });
   return {
-    start,
-    end,
-    heading: { x: (end.x - start.x) / length, y: (end.y - start.y) / length },
+    start: keepRight(start),
+    end: keepRight(end),
+    heading,
     count: Math.min(Math.ceil(Math.log10(1 + flow.perSecond)), MAX_DOTS_PER_FLOW),
     tripSeconds: TRAVEL_SECONDS * (1 + Math.log10(1 + 100 * flow.delaySeconds)),
     phaseSeconds,

@@ -82,7 +82,7 @@ describe("the picture", () => {
   it("says which side of a partition has a majority", () => {
     const scene = sceneOf(voters(5), across(namesOf(5), ["etcd-0", "etcd-1"]).map(cut));
     expect(captionTexts(scene)).toEqual(["3 of 5, a majority", "2 of 5, no majority"]);
-    expect(drawn(scene).wires.filter(({ isInGap }) => isInGap)).toHaveLength(6);
+    expect(drawn(scene).wires.filter(({ isPartitioned }) => isPartitioned)).toHaveLength(6);
   });
 
   it("says what is left after the loss of a server", () => {

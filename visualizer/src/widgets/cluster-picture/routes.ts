@@ -10,7 +10,7 @@ import {
 } from "./geometry";
 import type { Layout } from "./layout";
 import type { Seat } from "./seats";
-import { isRunning, type Wire } from "./wires";
+import { hasOwnFault, isRunning, type Wire } from "./wires";
 
 /** Where a wire runs: straight from the circle of its figure `a` to that of its figure `b`. */
 export interface Route {
@@ -43,14 +43,20 @@ const CLEARANCE = 3;
 export function routesOf(wires: readonly Wire[], layout: Layout, areas: readonly Area[]): Route[] {
   const seatOf = new Map(layout.seats.map((seat) => [seat.figure, seat]));
   const placeLabel = labelPlacer(layout);
-  return wires.flatMap((wire) => {
+  const spans = wires.flatMap((wire) => {
     const [a, b] = [seatOf.get(wire.a), seatOf.get(wire.b)];
-    if (!a || !b) {
-      return [];
-    }
-    const segment = segmentOf(a, b);
+    return a && b ? { wire, a, b, segment: segmentOf(a, b) } : [];
+  });
+  // A long link has the most room for a label, so it chooses first.
+  const labelPlaces = new Map(
+    spans
+      .filter(({ wire }) => hasOwnFault(wire))
+      .sort((first, second) => lengthOf(second.segment) - lengthOf(first.segment))
+      .map(({ wire, segment }) => [wire, placeLabel(wire, segment)]),
+  );
+  return spans.map(({ wire, a, b, segment }) => {
     const isInner = layout.frames.some(({ seats }) => seats.includes(a) && seats.includes(b));
-    const labelAt = wire.fault === "" || wire.isInGap ? undefined : placeLabel(wire, segment);
+    const labelAt = labelPlaces.get(wire);
     const faultAt = labelAt ?? placeFault(wire, a, b, areas);
     return { wire, ...segment, isInner, faultAt, hasLabel: labelAt !== undefined };
   });
@@ -113,7 +119,7 @@ function placeFault(wire: Wire, a: Seat, b: Seat, areas: readonly Area[]): numbe
     const exit = STEPS.find(isOutside);
     return exit === undefined ? undefined : Math.min(exit + BORDER / lengthOf(segment), 1);
   };
-  return wire.isInGap ? (exitOf(a, b) ?? 1 - (exitOf(b, a) ?? 0.5)) : 0.5;
+  return wire.isPartitioned ? (exitOf(a, b) ?? 1 - (exitOf(b, a) ?? 0.5)) : 0.5;
 }
 
 /**

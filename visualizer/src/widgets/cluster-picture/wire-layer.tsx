@@ -60,7 +60,7 @@ export function WireLayer(props: {
           <g
             key={route.wire.id}
             data-wire={route.wire.id}
-            data-state={route.wire.isInGap ? "partitioned" : route.wire.state}
+            data-state={route.wire.isPartitioned ? "partitioned" : route.wire.state}
             data-inner={route.isInner}
           >
             <path className={styles.wire} d={visiblePath(route)} />

@@ -20,7 +20,7 @@ export interface Wire {
   /** The end toward which it is faulty, if the other direction works. */
   readonly toward: Figure | undefined;
   /** Whether its only faults are the cuts of a partition, whose border explains them. */
-  readonly isInGap: boolean;
+  readonly isPartitioned: boolean;
   /** From `a` to `b`, and back. */
   readonly flows: readonly [Flow, Flow];
 }
@@ -68,11 +68,14 @@ export function troubledWithin(
 
 /** The figure at which all faulty links meet, if there are several besides those of a partition. */
 export function hubOf(wires: readonly Wire[]): Figure | undefined {
-  const [first, ...others] = wires.filter(({ fault, isInGap }) => fault !== "" && !isInGap);
+  const [first, ...others] = wires.filter(hasOwnFault);
   return first && others.length > 0
     ? [first.a, first.b].find((end) => others.every(({ a, b }) => a === end || b === end))
     : undefined;
 }
+
+/** Whether it has a fault that the border of a partition does not explain. */
+export const hasOwnFault = ({ fault, isPartitioned }: Wire) => fault !== "" && !isPartitioned;
 
 const empty = (): Direction => ({ connections: [], faults: [] });
 
@@ -128,7 +131,7 @@ function wireOf(
     fault: isReport && hasFault ? "No contact" : faultsOf(a, b, there, back),
     effects: isReport && hasFault ? "No contact" : [...new Set(faults.map(faultText))].join(", "),
     toward: isReport ? undefined : towardOf(a, b, there, back),
-    isInGap: isExplained && (state === "cut" || isShared),
+    isPartitioned: isExplained && (state === "cut" || isShared),
     flows: [flowOf(there, a, b, seconds), flowOf(back, b, a, seconds)],
   };
 }
