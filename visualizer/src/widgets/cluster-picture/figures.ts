@@ -67,8 +67,14 @@ function figureOf(machines: readonly { name: string }[], servers: Machine[], zon
   return { id: names[0] ?? "", names, servers, zone };
 }
 
+/** The zones to tell apart: none if there is only one. */
+export function shownZonesOf({ nodes, picture }: Scene): string[] {
+  const zones = zonesOf([...nodes, ...(picture?.clients ?? [])]);
+  return zones.length > 1 ? zones : [];
+}
+
 /** In the order of the topology. */
-export function zonesOf(machines: readonly { region: string }[]): string[] {
+function zonesOf(machines: readonly { region: string }[]): string[] {
   return [...new Set(machines.map(({ region }) => region))];
 }
 

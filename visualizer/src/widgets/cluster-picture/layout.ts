@@ -1,5 +1,5 @@
 import type { Division } from "./division";
-import { clientsOf, type Figure, figuresOf, type System, systemsOf, zonesOf } from "./figures";
+import { clientsOf, type Figure, figuresOf, shownZonesOf, type System, systemsOf } from "./figures";
 import { type Box, distance, type Size } from "./geometry";
 import { type Facts, nameOf } from "./labels";
 import { CROWDED, placeAt, ringIn } from "./ring";
@@ -55,13 +55,12 @@ const COLUMN_BONUS = 1.4;
 
 /** Uses the best scale that fits. If none does, the layout is larger than the room. */
 export function layOut(scene: Scene, facts: Facts, division: Division, room: Size): Layout {
-  const zones = zonesOf([...scene.nodes, ...(scene.picture?.clients ?? [])]);
   const cast = {
     systems: systemsOf(scene.nodes),
     clients: clientsOf(scene),
     facts,
     division,
-    zones: zones.length > 1 ? zones : [],
+    zones: shownZonesOf(scene),
   };
   let size = room;
   for (;;) {

@@ -1,7 +1,7 @@
 import type { Machine } from "../../state/cluster-map";
 import { isRunning } from "./partitions";
 
-/** A line of a card about the membership of its server. */
+/** A line of a label about the membership of its server. */
 export interface MemberNote {
   readonly text: string;
   readonly isWarning: boolean;
@@ -40,7 +40,7 @@ export function singletonsOf(nodes: readonly Machine[]): Map<string, string[]> {
   return hosts;
 }
 
-/** What the card of each server says about its membership and its singletons. */
+/** What the label of each server says about its membership and its singletons. */
 export function memberNotes(nodes: readonly Machine[]): Map<string, MemberNote[]> {
   const clusters = clustersOf(nodes);
   const singletons = singletonsOf(nodes);

@@ -31,11 +31,26 @@ const HEIGHTENING = 1.25;
 /** From this many figures, those at the sides have neighbors above and below them. */
 export const CROWDED = 7;
 
+/** Every response of the server leads to the same few rings, until the room changes. */
+const rings = new Map<string, readonly Place[] | undefined>();
+const MAX_RINGS = 2000;
+
 /**
  * The places on the largest ring that fits a room, clockwise from the top, with the labels outside.
  * Undefined if circles or labels would overlap.
  */
 export function ringIn(room: Box, count: number, radius: number, label?: Size) {
+  const key = JSON.stringify([room, count, radius, label]);
+  if (!rings.has(key)) {
+    if (rings.size >= MAX_RINGS) {
+      rings.clear();
+    }
+    rings.set(key, fitRing(room, count, radius, label));
+  }
+  return rings.get(key);
+}
+
+function fitRing(room: Box, count: number, radius: number, label: Size | undefined) {
   const spokes = Array.from({ length: count }, (_, i) => {
     const unit = unitVector(i, count);
     const direction = directionOf(unit, count);

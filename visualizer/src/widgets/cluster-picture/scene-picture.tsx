@@ -6,7 +6,7 @@ import { FigureButton, WireLabel } from "./controls";
 import { draw, type Drawing } from "./drawing";
 import { FrameText } from "./frames";
 import { Ground } from "./ground";
-import { Legend } from "./legend";
+import { Legend, legendHeightOf } from "./legend";
 import { MessageLayer } from "./message-layer";
 import { lineHeightOf } from "./scales";
 import type { Scene, Step } from "./scene";
@@ -26,18 +26,15 @@ interface SceneProps extends Focus {
   run?: ((action: Preset) => void) | undefined;
 }
 
-/** The room for the legend is fixed, so that a new entry moves no node. */
-const LEGEND = { rowHeight: 16, padding: 6, oneRowWidth: 860 };
-
 /**
  * The systems of a map, with their links and messages. It fills its parent, which needs a height,
- * and it needs no sandbox. A `notice` appears in front of the legend.
+ * and it needs no sandbox. A `notice` replaces most of the legend.
  */
 export function ScenePicture({ notice, ...props }: SceneProps & { notice?: ReactNode }) {
   const { scene } = props;
   const { ref, ...size } = useElementSize<HTMLDivElement>();
   const width = Math.floor(size.width);
-  const legendHeight = LEGEND.padding + LEGEND.rowHeight * (width < LEGEND.oneRowWidth ? 2 : 1);
+  const legendHeight = legendHeightOf(scene, width);
   const height = Math.max(Math.floor(size.height) - legendHeight, 0);
   const drawing = useMemo(
     () => (width > 0 ? draw(scene, { width, height }) : undefined),
@@ -55,7 +52,7 @@ export function ScenePicture({ notice, ...props }: SceneProps & { notice?: React
         {drawing && <Layers {...props} drawing={drawing} />}
       </div>
       <div className={styles.footer} style={{ minHeight: legendHeight }}>
-        {notice ?? (drawing && <Legend {...{ scene, drawing }} canAct={props.run !== undefined} />)}
+        {drawing && <Legend {...{ scene, drawing, notice }} canAct={props.run !== undefined} />}
       </div>
     </div>
   );
