@@ -1,10 +1,10 @@
 import type { Page } from "playwright-core";
 import { expect } from "vitest";
-import { a11yViolations, screenshot, soakTest, test } from "./browser";
+import { a11yViolations, screenshot, soakTest, test, TIMEOUT_MILLIS } from "./browser";
 import { callApi, runTo, sandboxAt } from "./server";
 
 const picture = (page: Page) => page.getByRole("group", { name: "Picture" });
-const card = (page: Page, name: string) => picture(page).locator(`[data-node=${name}]`);
+const node = (page: Page, name: string) => picture(page).locator(`[data-node=${name}]`);
 const item = (page: Page, name: string | RegExp) => page.getByRole("menuitem", { name });
 const ran = (page: Page, command: string) =>
   page.getByRole("status").getByText(command).first().waitFor();
@@ -27,7 +27,7 @@ test("a user breaks and repairs the cluster in its picture, by pointer and keybo
 }) => {
   const created = await sandboxAt("plain-cluster", 20);
   const page = await open(`/sandboxes/${created.id}/drill`, { token: created.tokens.trainer });
-  await card(page, "etcd-0").waitFor();
+  await node(page, "etcd-0").waitFor();
   const leader = await picture(page).locator("[data-condition=leading]").getAttribute("data-node");
 
   await clickLink(page, "etcd-0 etcd-1");
@@ -35,23 +35,79 @@ test("a user breaks and repairs the cluster in its picture, by pointer and keybo
   await ran(page, "chaos network partition --peers etcd-1 --nodes etcd-0");
   await picture(page).getByText("Link between etcd-0 and etcd-1: Cut").waitFor();
 
-  await card(page, "etcd-1").press("Enter");
+  await node(page, "etcd-1").press("Enter");
   await item(page, "Link to etcd-0…").press("Enter");
   await item(page, /^End the fault "cut the network links/).press("Enter");
   await picture(page).locator("[data-state=cut]").first().waitFor({ state: "detached" });
 
-  await card(page, "etcd-3").click();
+  await node(page, "etcd-3").click();
   await item(page, "Set its clock 30s back").click();
-  await card(page, "etcd-3").getByText("30s behind").waitFor();
+  await node(page, "etcd-3").getByText("30s behind").waitFor();
 
-  await card(page, leader ?? "").click();
+  await node(page, leader ?? "").click();
   await item(page, "Stop it").click();
   await ran(page, `chaos node crash --nodes ${leader}`);
-  await card(page, leader ?? "")
+  await node(page, leader ?? "")
     .getByText("was the leader")
     .waitFor();
   expect(await a11yViolations(page)).toEqual([]);
   await screenshot(page, "picture-broken");
+});
+
+/** The lines of labels that leave the picture, cover another line or hide a part of their text. */
+function spoiledLabels(page: Page): Promise<string[]> {
+  return picture(page).evaluate((room) => {
+    const lines = [...room.querySelectorAll("[data-direction] > [data-kind], [data-system] p > *")];
+    const bounds = room.getBoundingClientRect();
+    const isSpoiled = (line: Element) => {
+      const a = line.getBoundingClientRect();
+      const covers = (b: DOMRect) =>
+        Math.min(a.right - b.left, b.right - a.left, a.bottom - b.top, b.bottom - a.top) > 1;
+      return (
+        line.scrollWidth > line.clientWidth + 1 ||
+        Math.min(a.left - bounds.left, bounds.right - a.right) < 0 ||
+        Math.min(a.top - bounds.top, bounds.bottom - a.bottom) < 0 ||
+        lines.some((other) => other !== line && covers(other.getBoundingClientRect()))
+      );
+    };
+    return lines.filter(isSpoiled).map((line) => line.textContent);
+  });
+}
+
+test("a partition moves no node, and every state stays whole", async ({ open }) => {
+  const created = await sandboxAt("partition-and-skew", 10);
+  const token = created.tokens.trainer;
+  const page = await open(`/sandboxes/${created.id}/drill`, { token, width: 1440 });
+  const places = () =>
+    picture(page)
+      .locator("[data-node]")
+      .evaluateAll((nodes) => nodes.map((each) => each.getAttribute("style")));
+  await picture(page).locator("[data-condition=leading]").waitFor();
+  const before = await places();
+
+  await runTo(created, 30);
+
+  await picture(page).getByText("1 of 5, no majority").waitFor();
+  await picture(page).getByText("pre-candidate").waitFor();
+  expect(await places()).toEqual(before);
+  for (const command of [
+    "chaos time jump --by -30s --duration 10m --nodes etcd-1",
+    "chaos node crash --nodes store-2",
+  ]) {
+    await callApi(`/api/sandboxes/${created.id}/commands`, token, { command });
+  }
+  await picture(page).locator("[data-condition=failed]").waitFor();
+  for (const [width, colorScheme] of [
+    [1440, "light"],
+    [1024, "dark"],
+  ] as const) {
+    await page.setViewportSize({ width, height: 800 });
+    await page.emulateMedia({ colorScheme });
+    await node(page, "etcd-1").getByText("30s behind").waitFor();
+    await expect.poll(() => spoiledLabels(page), { timeout: TIMEOUT_MILLIS }).toEqual([]);
+    await screenshot(page, `picture-partition-${width}`);
+  }
+  expect(await a11yViolations(page)).toEqual([]);
 });
 
 soakTest("messages move only while time passes and motion is welcome", async ({ open }) => {
