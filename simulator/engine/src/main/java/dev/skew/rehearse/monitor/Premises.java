@@ -7,6 +7,7 @@ import dev.skew.observe.table.Machine;
 import dev.skew.observe.table.SiteTables;
 import dev.skew.observe.trace.AccessLog;
 import dev.skew.observe.trace.TraceStore;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.DiscoveredTarget;
 import dev.skew.rehearse.scenario.HostSettings;
 import dev.skew.rehearse.scenario.ModelFeature;
@@ -179,6 +180,11 @@ public final class Premises {
     return ModelFeature.CHRONY_DETAILS.isIn(cluster.scenario().model());
   }
 
+  /** Whether SIGCONT reaches a frozen server through the main process of its unit. */
+  public boolean continuesMainProcess() {
+    return ModelFeature.CONTINUED_MAIN_PROCESS.isIn(cluster.scenario().model());
+  }
+
   /** Whether revisions name their author. */
   public boolean hasChangeAuthors() {
     return ModelFeature.CHANGE_HISTORY.isIn(cluster.scenario().model());
@@ -186,6 +192,21 @@ public final class Premises {
 
   public Tickets tickets() {
     return cluster.tickets();
+  }
+
+  /** The Compose project from which the scenario was drafted, which can be absent. */
+  public ComposeFacts compose() {
+    return ComposeFacts.of(cluster.scenario());
+  }
+
+  /** The containers of the Compose project. */
+  public List<ComposeFacts.Container> containers() {
+    return compose().containers(cluster.scenario().topology());
+  }
+
+  /** The containers of a Compose service, or the container of a name. */
+  public List<ComposeFacts.Container> containersNamed(String name) {
+    return containers().stream().filter(each -> each.isCalled(name)).toList();
   }
 
   public HostSettings hostSettings() {

@@ -332,6 +332,9 @@ public enum ModelFeature {
    */
   CLOCKS_IN_MEMBER_LOGS(Model.V7),
 
+  /** SIGCONT to the main process of a frozen unit continues it, even if no supervisor runs it. */
+  CONTINUED_MAIN_PROCESS(Model.V7),
+
   /** A report says that cron jobs have not followed the wrong clock of a node. */
   CRON_CLOCK_WARNING(Model.V7),
 

@@ -172,6 +172,22 @@ public final class Scalars {
     return new SettingShape(validate);
   }
 
+  /** A text of some form. The error does not repeat the text, which may hold a password. */
+  static Shape<String> matching(String description, String form) {
+    return new TextShape<>(
+        "text",
+        description,
+        "^" + form + "$",
+        text -> {
+          if (!text.matches(form)) {
+            throw new IllegalArgumentException("must be " + description);
+          }
+          return text;
+        },
+        text -> text,
+        value -> null);
+  }
+
   /** A name in kebab-case. */
   public static Shape<String> name(String noun) {
     return new TextShape<>(

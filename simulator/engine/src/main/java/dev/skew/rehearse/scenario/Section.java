@@ -20,6 +20,7 @@ public record Section<T>(String key, Shape<T> shape, T defaults, String doc) {
                 HostTable.SECTION,
                 MonitoringServers.SECTION,
                 DraftFacts.SECTION,
+                ComposeTable.SECTION,
                 FaultModel.SECTION))
         .toList();
   }
