@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.world.fault.NodeFault;
 import dev.skew.world.plugin.Plugins;
@@ -47,6 +48,20 @@ public record ApplicableFault(PlannedFault fault, CatalogEntry entry, IncidentTa
         .headline()
         .map(placed::expand)
         .orElse("In %s, %s".formatted(place, fault.description()));
+  }
+
+  /** Its incident, with the names and tools of the system's Compose project if it has one. */
+  public Optional<IncidentRecipe> incidentIn(ComposeFacts compose) {
+    if (!compose.isPresent()) {
+      return fault.incident();
+    }
+    return fault
+        .incident()
+        .flatMap(
+            aimed ->
+                entry
+                    .recipeFor(target)
+                    .map(each -> each.inProject(compose, target, aimed.command())));
   }
 
   /** The kind of failure, which is its family in the catalog. */

@@ -93,7 +93,7 @@ public record CatalogEntry(
         incident);
   }
 
-  private Optional<IncidentRecipe> recipeFor(IncidentTarget target) {
+  Optional<IncidentRecipe> recipeFor(IncidentTarget target) {
     return Stream.concat(fault.incident().stream(), added.stream())
         .filter(recipe -> recipe.on().equals(target.kind()))
         .findFirst();

@@ -183,7 +183,16 @@ public final class FaultCatalog {
     List<IncidentRecipe> added = new ArrayList<>();
     for (YamlValue each : block.isList() ? block.items() : List.of(block)) {
       Map<String, String> keys =
-          CatalogItem.scalars(each.fields("on", "added", "command", "story", "check", "repair"));
+          CatalogItem.scalars(
+              each.fields(
+                  "on",
+                  "added",
+                  "command",
+                  "story",
+                  "check",
+                  "repair",
+                  "composeCheck",
+                  "composeRepair"));
       keys.replaceAll((key, value) -> item.expand(value).strip());
       List<IncidentRecipe> recipes = Boolean.parseBoolean(keys.get("added")) ? added : original;
       for (String kind : keys.getOrDefault("on", "").split(" ", -1)) {
@@ -193,7 +202,10 @@ public final class FaultCatalog {
                 keys.getOrDefault("command", item.text("command")),
                 keys.getOrDefault("story", ""),
                 keys.getOrDefault("check", "").lines().toList(),
-                keys.getOrDefault("repair", "").lines().toList()));
+                keys.getOrDefault("repair", "").lines().toList(),
+                new IncidentRecipe.Lines(
+                    keys.getOrDefault("composeCheck", "").lines().toList(),
+                    keys.getOrDefault("composeRepair", "").lines().toList())));
       }
     }
     return new Incidents(original, added);

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import java.util.List;
 
 /**
@@ -12,9 +13,23 @@ import java.util.List;
  * @param story what happened, for the debrief
  * @param check lines of the on-call shell that show the cause
  * @param repair lines of the on-call shell that end it
+ * @param inCompose the lines that replace these if the target runs in containers
  */
 public record IncidentRecipe(
-    String on, String command, String story, List<String> check, List<String> repair) {
+    String on,
+    String command,
+    String story,
+    List<String> check,
+    List<String> repair,
+    Lines inCompose) {
+
+  /** Another check and another repair, each of which is empty if the usual one will do. */
+  public record Lines(List<String> check, List<String> repair) {}
+
+  public IncidentRecipe(
+      String on, String command, String story, List<String> check, List<String> repair) {
+    this(on, command, story, check, repair, new Lines(List.of(), List.of()));
+  }
 
   public IncidentRecipe {
     check = List.copyOf(check);
@@ -37,5 +52,27 @@ public record IncidentRecipe(
         target.expand(story),
         check.stream().map(target::expand).toList(),
         repair.stream().map(target::expand).toList());
+  }
+
+  /**
+   * The recipe with the names and tools of a Compose project.
+   *
+   * @param aimed the command, which keeps the names of the scenario
+   */
+  IncidentRecipe inProject(ComposeFacts compose, IncidentTarget target, String aimed) {
+    IncidentTarget named = target.withNamesOf(compose);
+    return new IncidentRecipe(
+            on,
+            aimed,
+            story,
+            fits(inCompose.check(), named) ? inCompose.check() : check,
+            fits(inCompose.repair(), named) ? inCompose.repair() : repair)
+        .expanded(named);
+  }
+
+  /** A component that no Compose file has, such as a managed database, has no containers. */
+  private static boolean fits(List<String> lines, IncidentTarget target) {
+    return !lines.isEmpty()
+        && lines.stream().map(target::expand).noneMatch(CatalogVariables::remainIn);
   }
 }

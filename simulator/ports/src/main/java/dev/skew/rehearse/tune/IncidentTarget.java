@@ -1,5 +1,6 @@
 package dev.skew.rehearse.tune;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A component of a scenario that a fault can hit.
@@ -32,6 +34,9 @@ public record IncidentTarget(
 
   /** The variable that marks a service with scheduled jobs of its own. */
   public static final String RUNS_JOBS = "runsJobs";
+
+  /** The variable for the service that calls a dependency. */
+  public static final String CALLING_SERVICE = "callingService";
 
   /** The variable for the fewest milliseconds that a fault of it must last. */
   static final String MIN_MILLIS = "minMillis";
@@ -90,6 +95,31 @@ public record IncidentTarget(
     Map<String, String> all = new TreeMap<>(defaults);
     all.putAll(values);
     return new IncidentTarget(kind, component, all, routine);
+  }
+
+  /**
+   * The same target with a team's own names. If they run in containers, {@code containers} and
+   * {@code callerContainers} list the Compose services of its component and of its caller, and
+   * {@code container} is the first of the former.
+   */
+  IncidentTarget withNamesOf(ComposeFacts compose) {
+    Map<String, String> all = new TreeMap<>(values);
+    for (String variable : List.of("service", "dependency", "name", "host")) {
+      all.computeIfPresent(variable, (key, name) -> compose.ownName(name));
+    }
+    all.put("container", servicesOf(place(), compose).split(" ", 2)[0]);
+    all.put("containers", servicesOf(place(), compose));
+    all.put("callerContainers", servicesOf(values.getOrDefault(CALLING_SERVICE, ""), compose));
+    all.entrySet()
+        .removeIf(each -> each.getValue().isEmpty() && !values.containsKey(each.getKey()));
+    all.computeIfPresent("object", (key, object) -> "deployment/" + compose.ownName(place()));
+    return new IncidentTarget(kind, component, all, routine);
+  }
+
+  private static String servicesOf(String component, ComposeFacts compose) {
+    return compose.servicesOf(component).stream()
+        .map(ComposeFacts.Service::name)
+        .collect(Collectors.joining(" "));
   }
 
   String expand(String text) {

@@ -2,6 +2,7 @@ package dev.skew.rehearse.shell;
 
 import dev.skew.observe.table.Machine;
 import dev.skew.rehearse.monitor.Premises;
+import dev.skew.rehearse.scenario.SystemSchema;
 import dev.skew.world.host.Packet;
 import dev.skew.world.node.NodeHandle;
 import dev.skew.world.topology.NodeAddresses;
@@ -47,9 +48,20 @@ public final class Hosts {
     return servers().stream().filter(each -> each.role().equals(role)).toList();
   }
 
-  /** The server with this name, node address or pod address. */
+  /** The server with this name, node address or pod address, or with a data store of this name. */
   public Optional<Machine> named(String name) {
-    return servers().stream().filter(each -> answersTo(each.id(), name)).findFirst();
+    return servers().stream()
+        .filter(each -> answersTo(each.id(), name))
+        .findFirst()
+        .or(() -> dataStoreInCompose(name));
+  }
+
+  /** Clients reach a database by the name of its Compose service or its container. */
+  private Optional<Machine> dataStoreInCompose(String name) {
+    return premises.containersNamed(name).stream()
+        .map(each -> machine(each.node()))
+        .filter(each -> !SystemSchema.of(each.role()).runsServices())
+        .findFirst();
   }
 
   /** The server or client with this name or address. */

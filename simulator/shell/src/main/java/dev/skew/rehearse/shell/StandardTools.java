@@ -56,6 +56,17 @@ public final class StandardTools {
 
   private StandardTools() {}
 
+  /** The tools that the shell of a system has. */
+  public static List<ToolSpec> installedIn(Hosts hosts) {
+    List<String> absent =
+        ToolSpec.toolboxes().stream()
+            .filter(toolbox -> !toolbox.isInstalledIn(hosts))
+            .flatMap(toolbox -> toolbox.tools().stream())
+            .map(ToolSpec::name)
+            .toList();
+    return ALL.stream().filter(each -> !absent.contains(each.name())).toList();
+  }
+
   public static Optional<String> findPage(String tool) {
     return ALL.stream()
         .filter(each -> each.name().equals(tool))

@@ -10,6 +10,11 @@ public interface Toolbox {
 
   List<ToolSpec> tools();
 
+  /** Whether the shell of a system has these tools. */
+  default boolean isInstalledIn(Hosts hosts) {
+    return true;
+  }
+
   /** Files that show simulated state, for one session. */
   default List<FileSource> files(ToolSpec.Session session) {
     return List.of();

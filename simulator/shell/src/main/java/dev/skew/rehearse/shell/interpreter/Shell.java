@@ -79,7 +79,7 @@ public final class Shell {
     this.commands = new Commands(session.hosts());
     this.job = new Job(session, commands, null);
 
-    StandardTools.ALL.forEach(this::install);
+    StandardTools.installedIn(session.hosts()).forEach(this::install);
     commands.logins.push(ShellState.login(session, null, ShellState.USER));
   }
 

@@ -3,6 +3,7 @@ package dev.skew.system.service;
 import static dev.skew.system.service.ServiceFaults.SERVICE;
 
 import dev.skew.kernel.Reason;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.fault.Fault;
@@ -206,7 +207,8 @@ final class RolloutFaults {
                 .or(
                     () ->
                         change instanceof Configure setting
-                            ? checkVariable(setting, services.graph())
+                            ? checkVariable(
+                                setting, services.graph(), ServiceAddresses.composeOf(scope))
                             : Optional.empty()));
   }
 
@@ -230,8 +232,10 @@ final class RolloutFaults {
   }
 
   /** Without a defect, a name such as {@code BILING_TIMEOUT} is taken for a misspelled setting. */
-  private static Optional<Reason> checkVariable(Configure change, ServiceGraph graph) {
-    ServiceEnvironment environment = new ServiceEnvironment(graph, graph, change.service());
+  private static Optional<Reason> checkVariable(
+      Configure change, ServiceGraph graph, ComposeFacts compose) {
+    ServiceEnvironment environment =
+        new ServiceEnvironment(graph, graph, change.service(), compose);
     try {
       boolean isRead = !environment.settings(change.variable(), change.value()).isEmpty();
       return isRead || change.isHarmless() || !change.flaws().isHarmless()
@@ -301,13 +305,14 @@ final class RolloutFaults {
   private static void configure(ActiveFault<Configure> active) {
     Configure change = active.fault();
     ServiceGraph configured = active.get(ServiceDeployment.class).configured();
+    ComposeFacts compose = ComposeFacts.of(active.get(Cluster.class).scenario());
     // A command also sets related variables, so it takes their values from the earlier changes.
     rollOut(
         active,
         graphChange(
             active,
             graph ->
-                new ServiceEnvironment(configured, graph, change.service())
+                new ServiceEnvironment(configured, graph, change.service(), compose)
                     .settings(change.variable(), change.value())));
     // The new value replaces the one that caused a defect, on the instances that get it.
     for (ActiveFault<Configure> other : active.active(Configure.class)) {

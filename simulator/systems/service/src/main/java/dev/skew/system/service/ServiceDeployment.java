@@ -14,6 +14,7 @@ import dev.skew.rehearse.monitor.SignalSource;
 import dev.skew.rehearse.placement.Instance;
 import dev.skew.rehearse.placement.Programs;
 import dev.skew.rehearse.placement.Seat;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.Measure;
 import dev.skew.rehearse.scenario.MeasureType;
 import dev.skew.rehearse.scenario.ModelFeature;
@@ -94,7 +95,10 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
             new StatusPages(new ServiceScope(graph), cluster));
     logs =
         new ServiceLogLines(
-            graph.application(), pods, cluster.scenario().model().hasApplicationLogs());
+            graph.application(),
+            pods,
+            cluster.scenario().model().hasApplicationLogs(),
+            ComposeFacts.of(cluster.scenario()));
     new IgnoredServiceSettings(graph).watch(this, cluster.trace());
   }
 
@@ -185,7 +189,7 @@ final class ServiceDeployment extends Deployment implements SignalSource, Progra
   }
 
   ServiceEnvironment environment(String service) {
-    return new ServiceEnvironment(graph, current(), service);
+    return new ServiceEnvironment(graph, current(), service, ComposeFacts.of(cluster.scenario()));
   }
 
   ServiceRollouts rollouts() {

@@ -2,6 +2,7 @@ package dev.skew.system.service;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.world.application.Pool;
 import dev.skew.world.fault.Fault;
 import dev.skew.world.fault.FaultSyntaxException;
@@ -26,7 +27,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of one service as the environment variables of its deployment. */
-record ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String service) {
+record ServiceEnvironment(
+    ServiceGraph configured, ServiceGraph current, String service, ComposeFacts compose) {
   private static final Pattern SETTING_NAME =
       Pattern.compile(
           "(.*_)?(TIMEOUT|RETRIES|RETRY_BUDGET|CIRCUIT_BREAKER|CACHE|CACHE_ON_ERROR|POOL_SIZE|POOL_WAIT)"
@@ -53,6 +55,11 @@ record ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String 
     String addTo(ChaosLine command) {
       return (flag.isEmpty() ? command : command.with(flag, name)).toString();
     }
+  }
+
+  /** The variables under the names of the scenario, as the pods of a cluster have them. */
+  ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String service) {
+    this(configured, current, service, ComposeFacts.NONE);
   }
 
   Map<String, String> values() {
@@ -92,6 +99,14 @@ record ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String 
 
   /** A name without the prefix of a callee stands for the variable of all callees. */
   private List<Variable> named(String name) {
+    List<Variable> own = namedExactly(name);
+    // A timeline can be older than the key compose, and have the prefixes of the scenario.
+    return own.isEmpty() && compose.isPresent()
+        ? new ServiceEnvironment(configured, current, service).namedExactly(name)
+        : own;
+  }
+
+  private List<Variable> namedExactly(String name) {
     return variables().stream()
         .filter(each -> name.equals(each.name()) || name.equals(each.prefix() + each.name()))
         .toList();
@@ -278,13 +293,15 @@ record ServiceEnvironment(ServiceGraph configured, ServiceGraph current, String 
             value -> command.with("size", now.size()).with("wait", value)));
   }
 
-  private static String prefix(EdgeName edge) {
-    return variableName(edge.to()) + "_";
+  private String prefix(EdgeName edge) {
+    return variableName(edge.to(), compose) + "_";
   }
 
-  /** A service as a part of the name of a variable. */
-  static String variableName(String service) {
-    return service.toUpperCase(Locale.ROOT).replace('-', '_');
+  /** A component as the start of the name of a variable, which must be a letter. */
+  static String variableName(String component, ComposeFacts compose) {
+    String own = compose.ownName(component);
+    String name = Character.isLetter(own.charAt(0)) ? own : component;
+    return name.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_");
   }
 
   private static String onOff(boolean isOn) {

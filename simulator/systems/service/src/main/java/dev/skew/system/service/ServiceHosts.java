@@ -1,5 +1,6 @@
 package dev.skew.system.service;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.shell.Acts;
 import dev.skew.rehearse.shell.Applications;
@@ -73,14 +74,19 @@ record ServiceHosts(
   }
 
   private Optional<Peer> machines(Hosts hosts, String name) {
-    List<NodeId> nodes = machinesNamed(name);
+    List<ComposeFacts.Container> containers = hosts.premises().containersNamed(name);
+    List<NodeId> nodes =
+        containers.isEmpty()
+            ? machinesNamed(name)
+            : containers.stream().map(ComposeFacts.Container::node).toList();
+    String component = containers.isEmpty() ? name : containers.get(0).service().component();
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
             Peer.internal(
                 name,
                 nodes.stream().map(Hosts::address).toList(),
-                lookupFailure(name),
+                lookupFailure(component),
                 port -> nodes.stream().filter(node -> listens(hosts, node, port)).toList()));
   }
 
@@ -108,6 +114,10 @@ record ServiceHosts(
     Hosts.Reach reach = hosts.reach(null, node, port);
     if (reach == Hosts.Reach.SILENT) {
       return true; // A machine that is off refuses nothing, so the connection times out.
+    }
+    // A server has a port of the simulation, and stands for one that listens on the team's port.
+    if (hosts.premises().compose().hasPort(node.kind(), port)) {
+      return reach == Hosts.Reach.ANSWERS;
     }
     ToolProvider system = ToolProvider.of(hosts.machine(node));
     var units = system.units(hosts, node).values();

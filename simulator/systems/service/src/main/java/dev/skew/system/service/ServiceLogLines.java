@@ -4,11 +4,13 @@ import dev.skew.kernel.SimTime;
 import dev.skew.kernel.TraceEvent;
 import dev.skew.observe.log.LogLine;
 import dev.skew.observe.log.LogLine.Level;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.world.application.Application;
 import dev.skew.world.application.Directory;
 import dev.skew.world.application.Kind;
 import dev.skew.world.application.Span;
 import dev.skew.world.application.Tracing;
+import dev.skew.world.service.EdgeName;
 import dev.skew.world.service.ServiceEvent;
 import dev.skew.world.service.ServiceEvent.AttemptEnded;
 import dev.skew.world.service.ServiceEvent.CallRefused;
@@ -24,7 +26,8 @@ import java.util.Optional;
  *
  * @param logsResponses whether a caller logs the error responses of a service
  */
-record ServiceLogLines(Application application, Directory directory, boolean logsResponses) {
+record ServiceLogLines(
+    Application application, Directory directory, boolean logsResponses, ComposeFacts compose) {
   private static final String UNRESOLVED = "unresolved";
   private static final String UNREACHABLE = "unreachable";
   private static final String TIMEOUT = "timeout";
@@ -55,7 +58,8 @@ record ServiceLogLines(Application application, Directory directory, boolean log
 
   private Optional<LogLine> ofCall(ServiceEvent event) {
     if (event instanceof ServiceEvent.AttemptSent sent && sent.attempt() > 1) {
-      String message = "retrying request to " + sent.edge().to() + ", attempt " + sent.attempt();
+      String message =
+          "retrying request to " + calleeOf(sent.edge()) + ", attempt " + sent.attempt();
       return line(event, Level.INFO, message, sent.count());
     }
     if (event instanceof AttemptEnded ended && isLogged(ended)) {
@@ -79,7 +83,7 @@ record ServiceLogLines(Application application, Directory directory, boolean log
     if (event instanceof ServiceEvent.BreakerChanged changed) {
       String message =
           "circuit breaker for %s changed to %s from %s"
-              .formatted(changed.edge().to(), changed.to().label(), changed.from().label());
+              .formatted(calleeOf(changed.edge()), changed.to().label(), changed.from().label());
       return line(event, Level.WARN, message, 1);
     }
     return Optional.empty();
@@ -98,7 +102,7 @@ record ServiceLogLines(Application application, Directory directory, boolean log
     }
     if (event instanceof ServiceEvent.StartupFailed failed) {
       String message = "cannot start: the call to %s failed; retrying";
-      return line(event, Level.ERROR, message.formatted(failed.dependency()), 1);
+      return line(event, Level.ERROR, message.formatted(compose.ownName(failed.dependency())), 1);
     }
     if (event instanceof ServiceEvent.StartupCompleted) {
       return line(event, Level.INFO, "startup completed, ready to serve", 1);
@@ -142,10 +146,10 @@ record ServiceLogLines(Application application, Directory directory, boolean log
   }
 
   private String failure(AttemptEnded ended) {
-    String to = ended.edge().to();
+    String to = calleeOf(ended.edge());
     return switch (ended.outcome()) {
       case TIMEOUT -> "request timed out waiting for " + to;
-      case UNRESOLVED -> "lookup " + hostOf(to) + ": " + ended.detail();
+      case UNRESOLVED -> "lookup " + hostOf(ended.edge().to()) + ": " + ended.detail();
       case UNREACHABLE ->
           ended.detail().isEmpty()
               ? "lost connection to " + to
@@ -153,18 +157,18 @@ record ServiceLogLines(Application application, Directory directory, boolean log
       default ->
           ended.code() == 0
               ? "query to " + to + " failed: " + ended.detail()
-              : (kindOf(to) instanceof Kind.External ? to : ended.instance())
+              : (kindOf(ended.edge().to()) instanceof Kind.External ? to : ended.instance())
                   + " returned "
                   + status(ended.code());
     };
   }
 
   /** The failure as nginx words it. */
-  private static String upstreamFailure(AttemptEnded ended) {
+  private String upstreamFailure(AttemptEnded ended) {
     return switch (ended.outcome()) {
       case TIMEOUT ->
           "upstream timed out (110: Connection timed out) while reading response header";
-      case UNRESOLVED -> ended.edge().to() + " could not be resolved (" + ended.detail() + ")";
+      case UNRESOLVED -> calleeOf(ended.edge()) + " could not be resolved (" + ended.detail() + ")";
       case UNREACHABLE ->
           ended.detail().isEmpty()
               ? "upstream refused or prematurely closed connection"
@@ -188,7 +192,7 @@ record ServiceLogLines(Application application, Directory directory, boolean log
   }
 
   private Optional<LogLine> withheld(CallWithheld withheld) {
-    String to = withheld.edge().to();
+    String to = calleeOf(withheld.edge());
     return switch (withheld.reason()) {
       case "pool" ->
           line(
@@ -232,7 +236,7 @@ record ServiceLogLines(Application application, Directory directory, boolean log
   private String health(ServiceEvent.HealthChanged health) {
     if (kindOf(health.edge().from()) instanceof Kind.Ingress) {
       String state = health.up() ? "UP, health checks passed" : "DOWN, health checks failed";
-      return "Server %s/%s is %s".formatted(health.edge().to(), health.peer(), state);
+      return "Server %s/%s is %s".formatted(calleeOf(health.edge()), health.peer(), state);
     }
     return "consumer "
         + health.peer()
@@ -242,7 +246,11 @@ record ServiceLogLines(Application application, Directory directory, boolean log
   private String hostOf(String service) {
     return kindOf(service) instanceof Kind.Ingress ingress && !ingress.host().isEmpty()
         ? ingress.host()
-        : service;
+        : compose.ownName(service);
+  }
+
+  private String calleeOf(EdgeName edge) {
+    return compose.ownName(edge.to());
   }
 
   private Kind kindOf(String service) {

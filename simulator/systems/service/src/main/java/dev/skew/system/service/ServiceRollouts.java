@@ -3,6 +3,7 @@ package dev.skew.system.service;
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
 import dev.skew.rehearse.run.Run;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.shell.kubectl.PodTemplate;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.system.service.RolloutFaults.Change;
@@ -107,7 +108,7 @@ final class ServiceRollouts {
     PodTemplate template = template(service, own);
     Version version =
         own.stream().anyMatch(Release.class::isInstance) ? template.version() : firstVersion(node);
-    Map<String, String> variables = new ServiceEnvironment(configured, graph, service).values();
+    Map<String, String> variables = environment(graph, service).values();
     variables.putAll(freeVariables(service, template));
     List<String> changed = PodTemplate.differences(before.variables(), variables);
     int revision = before.configRevision() + (changed.isEmpty() ? 0 : 1);
@@ -122,6 +123,11 @@ final class ServiceRollouts {
     ((ServiceSoftware) cluster.software(node)).setVariables(template.variables());
   }
 
+  private ServiceEnvironment environment(ServiceGraph current, String service) {
+    return new ServiceEnvironment(
+        configured, current, service, ComposeFacts.of(cluster.scenario()));
+  }
+
   private void log(RolloutEvent event) {
     if (cluster.scenario().model().hasApplicationLogs() && cluster.isUp(event.node())) {
       cluster.trace().record(event);
@@ -133,8 +139,7 @@ final class ServiceRollouts {
         node,
         absent -> {
           String service = ServicePlan.serviceOf(node.name());
-          Map<String, String> variables =
-              new ServiceEnvironment(configured, configured, service).values();
+          Map<String, String> variables = environment(configured, service).values();
           return new Instance(firstVersion(node), variables, 0);
         });
   }
@@ -161,7 +166,7 @@ final class ServiceRollouts {
 
   private Map<String, String> freeVariables(String service, PodTemplate template) {
     Map<String, String> free = new TreeMap<>(template.variables());
-    free.keySet().removeIf(new ServiceEnvironment(configured, configured, service)::reads);
+    free.keySet().removeIf(environment(configured, service)::reads);
     return free;
   }
 

@@ -235,7 +235,8 @@ public final class ServiceSystem
       return Optional.of("certbot");
     }
     if (program.matches("(redis|valkey)-cli|memcached-tool")) {
-      return Optional.of("promql with cache_entries and cache_lookups_total");
+      return Optional.of(
+          "queuectl for a queue, or promql with cache_entries and cache_lookups_total for a cache");
     }
     return program.matches("rabbitmq(ctl|admin|-.+)|kafka-.+|kcat|kafkacat|rpk")
         ? Optional.of("queuectl")
@@ -315,6 +316,7 @@ public final class ServiceSystem
   @Override
   public Map<String, String> environment(Hosts hosts, String workload) {
     Map<String, String> values = deployment(hosts).environment(workload).values();
+    values.putAll(addresses(hosts, workload).values());
     values.putAll(deployment(hosts).rollouts().freeVariables(workload));
     return values;
   }
@@ -323,9 +325,23 @@ public final class ServiceSystem
   public List<String> setVariable(
       Hosts hosts, String workload, String name, @Nullable String value) {
     ServiceRollouts rollouts = deployment(hosts).rollouts();
-    return rollouts.freeVariables(workload).containsKey(name)
+    boolean isChanged = rollouts.freeVariables(workload).containsKey(name);
+    ServiceAddresses addresses = addresses(hosts, workload);
+    if (addresses.values().containsKey(name)
+        && (value == null || !value.equals(rollouts.freeVariables(workload).get(name)))) {
+      addresses.requireConfigured(name, value);
+      return isChanged
+          ? rollouts.restoreCommand(workload, name, null).stream().toList()
+          : List.of();
+    }
+    return isChanged
         ? rollouts.restoreCommand(workload, name, value).stream().toList()
         : deployment(hosts).environment(workload).commands(name, value);
+  }
+
+  private static ServiceAddresses addresses(Hosts hosts, String workload) {
+    return new ServiceAddresses(
+        deployment(hosts).configured(), workload, hosts.premises().compose());
   }
 
   @Override

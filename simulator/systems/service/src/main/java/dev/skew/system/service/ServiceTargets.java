@@ -2,6 +2,8 @@ package dev.skew.system.service;
 
 import dev.skew.kernel.Searches;
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.scenario.ComposeAddress;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.tune.IncidentTarget;
@@ -121,7 +123,11 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
 
   private void addCall(String caller, String callee, List<IncidentTarget> all) {
     Map<String, String> call = part(caller, "dependency", callee);
-    call.put("prefix", ServiceEnvironment.variableName(callee));
+    ComposeFacts compose = ServiceAddresses.composeOf(scope);
+    ComposeAddress address = new ServiceAddresses(services.graph(), caller, compose).of(callee);
+    call.put("prefix", ServiceEnvironment.variableName(callee, compose));
+    call.put("addressVariable", address.variable());
+    call.put("oldAddress", address.outdated());
     if (isQueue(callee) || callsInBackground(caller, callee)) {
       addLoss(callee, call);
     }
@@ -136,6 +142,7 @@ record ServiceTargets(ServiceScope services, FaultScope scope, Set<String> backg
     Map<String, String> called = isService ? valuesOf(callee) : new TreeMap<>();
     called.putAll(
         Map.of("service", callee, "name", callee, "host", callee, "caller", objectOf(caller)));
+    called.put(IncidentTarget.CALLING_SERVICE, caller);
     addLoss(callee, called);
     if (isExternal) {
       called.put("external", callee);

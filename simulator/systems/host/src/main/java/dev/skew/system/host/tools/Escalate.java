@@ -2,6 +2,7 @@ package dev.skew.system.host.tools;
 
 import static dev.skew.world.fault.grammar.ChaosLine.chaos;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
@@ -103,11 +104,13 @@ record Escalate(Hosts hosts) {
    */
   private String service(Team team, Arguments args) throws OptionException {
     List<String> known = hosts.premises().services();
+    ComposeFacts compose = hosts.premises().compose();
     List<String> nodes = args.has("-n") ? Text.list(args, "-n") : List.of();
     if (!args.has("-s")) {
-      return nodes.size() == 1 && known.contains(nodes.get(0)) ? nodes.get(0) : "";
+      String named = nodes.size() == 1 ? compose.componentOf(nodes.get(0)) : "";
+      return known.contains(named) ? named : "";
     }
-    List<String> names = Text.list(args, "-s");
+    List<String> names = Text.list(args, "-s").stream().map(compose::componentOf).toList();
     if (names.size() != 1 || !nodes.isEmpty()) {
       throw args.error("a ticket is about one service, or about nodes; open one for each");
     }
@@ -136,6 +139,11 @@ record Escalate(Hosts hosts) {
     }
     Set<String> nodes = new LinkedHashSet<>();
     for (String name : Text.list(args, "-n")) {
+      List<ComposeFacts.Container> containers = hosts.premises().containersNamed(name);
+      if (!containers.isEmpty()) {
+        containers.forEach(each -> nodes.add(each.node().name()));
+        continue;
+      }
       Optional<String> node =
           name.equals("all") ? Optional.of(name) : hosts.resolve(name).map(NodeId::name);
       nodes.add(

@@ -91,7 +91,8 @@ final class Resolver {
                           peer.addresses().stream()
                               .map(each -> answer.of(peer.name(), each, each.equals(name))))));
     }
-    if (hosts.isVirtual(name) || (origin.isPod() && !name.contains("."))) {
+    boolean isInContainer = origin.isPod() || hosts.premises().compose().isPresent();
+    if (hosts.isVirtual(name) || (isInContainer && !name.contains("."))) {
       return fail(call.tool(), name, NameResolution.Failure.NXDOMAIN);
     }
     throw args.error(

@@ -1,5 +1,6 @@
 package dev.skew.system.host.tools;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.shell.Call;
 import dev.skew.rehearse.shell.Hosts;
 import dev.skew.rehearse.shell.Origin;
@@ -18,8 +19,23 @@ record Route(Hosts hosts, @Nullable NodeId from, NodeId to) {
 
   static Optional<Route> of(Hosts hosts, Call call, String name) {
     boolean isLocal = name.equals("localhost") || name.equals("127.0.0.1");
-    return (isLocal ? Optional.ofNullable(call.host()) : hosts.resolve(name))
+    return (isLocal
+            ? Optional.ofNullable(call.host())
+            : hosts.resolve(name).or(() -> container(hosts, name)))
         .map(to -> new Route(hosts, Origin.of(hosts, call).machine(), to));
+  }
+
+  /** The machine of a container, or the first of a Compose service, while its name resolves. */
+  private static Optional<NodeId> container(Hosts hosts, String name) {
+    return hosts.premises().containersNamed(name).stream()
+        .filter(
+            each ->
+                hosts
+                    .applications()
+                    .flatMap(all -> all.lookupFailure(each.service().component()))
+                    .isEmpty())
+        .map(ComposeFacts.Container::node)
+        .findFirst();
   }
 
   /** The round-trip time of an echo request sent now; empty if it is lost. */

@@ -194,7 +194,8 @@ final class Signals {
     if (handler != null) {
       return Acts.of(handler, "", node.call().tool() + ": ");
     }
-    if (task.pid() == node.os().serverPid()) {
+    if (task.pid() == node.os().serverPid()
+        || (signal.equals("CONT") && leadsFrozenServer(node, task))) {
       String name = signal.equals("INT") ? "term" : signal.toLowerCase(Locale.ROOT);
       return node.run(
           signal.equals("STOP")
@@ -213,5 +214,15 @@ final class Signals {
         task.kind() == Task.Kind.NEIGHBOR
             ? chaos(new HostAction.Stop(task.name()))
             : HostTools.ntp(NtpState.OFF));
+  }
+
+  /** Where the supervisor of a server is turned off, the unit has another main process. */
+  private static boolean leadsFrozenServer(Node node, Task task) {
+    return node.hosts().premises().continuesMainProcess()
+        && node.os().server().isPaused()
+        && Unit.named(node, node.os().unit())
+            .flatMap(Unit::main)
+            .filter(main -> main.pid() == task.pid())
+            .isPresent();
   }
 }

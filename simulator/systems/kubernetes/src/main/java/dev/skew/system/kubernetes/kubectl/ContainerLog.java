@@ -24,13 +24,20 @@ public interface ContainerLog {
    * @param isStamped whether the timestamp of the container runtime precedes it
    */
   static String text(LogRecord record, long writtenNanos, boolean isStamped) {
-    return "%s%s %-5s %s%s\n"
+    boolean hasFields = !(record.line().event() instanceof PodLogged);
+    return message(record, writtenNanos, isStamped)
+        + (hasFields ? " " + record.line().fields() : "")
+        + "\n";
+  }
+
+  /** The same line without the fields of its event, and without a line feed. */
+  static String message(LogRecord record, long writtenNanos, boolean isStamped) {
+    return "%s%s %-5s %s"
         .formatted(
             isStamped ? Dates.format(writtenNanos, "%FT%T.%NZ ") : "",
             Dates.iso(writtenNanos / SimTime.MILLISECOND),
             record.line().level().label(),
-            record.line().message(),
-            record.line().event() instanceof PodLogged ? "" : " " + record.line().fields());
+            record.line().message());
   }
 
   static KubectlException noPreviousRun(String pod, String container) {

@@ -40,13 +40,15 @@ record Logs(Request request) {
         Request.each(
             pods,
             pod -> Request.each(outputs(pod).toList(), each -> print(each, sinceNanos, lines)));
-    long deadlineNanos = request.nowNanos() + Request.MAX_WATCH.toNanos();
     return printed.andThen(
         answer ->
             args.has("-f") && answer.exitCode() == 0
                 ? new Turn.Output(
                     answer,
-                    () -> follow(pods.stream().flatMap(this::outputs).toList(), deadlineNanos))
+                    () ->
+                        FollowedLog.follow(
+                            request.hosts().premises(),
+                            pods.stream().flatMap(this::outputs).map(this::followed).toList()))
                 : Turn.done(answer));
   }
 
@@ -100,24 +102,8 @@ record Logs(Request request) {
             .withHints(hints));
   }
 
-  private Turn follow(List<Output> outputs, long deadlineNanos) {
-    long shownNanos = date();
-    return request.poll(
-        deadlineNanos,
-        "hint: following ends after 5 minutes",
-        () -> {
-          StringBuilder text = new StringBuilder();
-          for (Output output : outputs) {
-            Stream<LogRecord> added =
-                output.log().all().stream().filter(each -> each.ingestedNanos() > shownNanos);
-            text.append(text(output, added.toList()));
-          }
-          boolean isRunning = outputs.stream().anyMatch(each -> each.log().isRunning());
-          return isRunning
-              ? new Turn.Output(
-                  ShellAnswer.of(text.toString()), () -> follow(outputs, deadlineNanos))
-              : Turn.print(text.toString());
-        });
+  private FollowedLog followed(Output output) {
+    return new FollowedLog(output.log(), line -> text(output, List.of(line)));
   }
 
   private String text(Output output, List<LogRecord> lines) {

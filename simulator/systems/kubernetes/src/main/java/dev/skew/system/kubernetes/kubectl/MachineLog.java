@@ -14,7 +14,7 @@ import dev.skew.world.node.UnitFailed;
 import java.util.List;
 
 /** The output of the server on a machine that appears as a pod. */
-record MachineLog(Premises premises, Machine machine) implements ContainerLog {
+public record MachineLog(Premises premises, Machine machine) implements ContainerLog {
 
   @Override
   public List<LogRecord> all() {

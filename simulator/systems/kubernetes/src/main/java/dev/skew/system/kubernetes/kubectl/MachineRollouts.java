@@ -236,7 +236,7 @@ record MachineRollouts(Request request, Map<String, String> restarted) {
   private List<String> commands(Workload workload, String change) {
     String[] parts = change.split("=", 2);
     String value = parts.length > 1 ? parts[1] : null;
-    if (value != null && !value.matches("[\\w/][\\w.%:/@,=-]*")) {
+    if (value != null && !value.matches("[\\w/][\\w.%:/@,=?&+-]*")) {
       throw KubectlException.error("invalid value in " + change + "; man kubectl lists the values");
     }
     try {

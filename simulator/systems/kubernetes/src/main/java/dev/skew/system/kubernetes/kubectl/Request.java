@@ -172,8 +172,9 @@ record Request(ToolSpec.Session session, View view, Call call, Arguments args) {
     for (String reference : references) {
       Kind kind = kind(reference.substring(0, reference.indexOf('/')));
       String name = reference.substring(reference.indexOf('/') + 1);
+      String stored = kind.isWorkload() ? hosts().premises().compose().componentOf(name) : name;
       List<Resource> matches =
-          list(kind).stream().filter(each -> each.name().equals(name)).toList();
+          list(kind).stream().filter(each -> each.name().equals(stored)).toList();
       if (matches.size() > 1) {
         throw KubectlException.error(
             "a resource cannot be retrieved by name across all namespaces");

@@ -1,6 +1,8 @@
 package dev.skew.system.postgres.psql;
 
 import dev.skew.rehearse.shell.Call;
+import dev.skew.system.postgres.engine.Database;
+import dev.skew.system.postgres.engine.Role;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -71,6 +73,19 @@ final class ConnectionString {
     if (!value.isEmpty()) {
       values.put(key, value);
     }
+  }
+
+  /**
+   * A draft copies neither the user nor the database of a Compose project. The superuser and the
+   * application's database stand in for them, as Docker's image makes the team's user a superuser.
+   */
+  void standInForUnknownNames() {
+    String database = get("dbname");
+    if (database.equals(PoolerConsole.DATABASE)) {
+      return;
+    }
+    put("dbname", Identifiers.DATABASES.containsKey(database) ? database : Database.NAME);
+    put("user", Identifiers.role(get("user")).orElse(Role.POSTGRES).label());
   }
 
   /** Reads the argument of {@code -d}: a name, a list of parameters or a URI. */

@@ -69,6 +69,7 @@ final class Psql implements Foreground {
 
   private final Call call;
   private final Session session;
+  private final boolean isInCompose;
   private final Deque<Source> sources = new ArrayDeque<>();
   private final MetaCommands commands;
   private String buffer = "";
@@ -83,6 +84,7 @@ final class Psql implements Foreground {
   private Psql(ToolSpec.Session shell, Call call) {
     this.call = call;
     this.session = new Session(shell, call);
+    this.isInCompose = shell.hosts().premises().compose().isPresent();
     this.commands = new MetaCommands(this, session);
   }
 
@@ -110,6 +112,9 @@ final class Psql implements Foreground {
       parameters.put("user", user);
       parameters.read(database.isEmpty() && args.has("-l") ? "postgres" : database);
       parameters.targets();
+      if (isInCompose) {
+        parameters.standInForUnknownNames();
+      }
     } catch (IllegalArgumentException e) {
       return Turn.fail(BAD_CONNECTION, "psql: error: " + e.getMessage());
     } catch (MetaCommands.Failure e) {
