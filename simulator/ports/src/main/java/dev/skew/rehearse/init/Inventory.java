@@ -54,12 +54,23 @@ public final class Inventory {
   /** The hosts among which a proxy in a namespace balances the same requests. */
   public record ServerGroup(List<String> hosts, String namespace) {}
 
+  /** The Compose project that deploys the components. */
+  public record Compose(String project, List<ComposeEntry> services) {}
+
+  /**
+   * A service of a Compose project.
+   *
+   * @param containerName empty if Compose numbers its containers
+   */
+  public record ComposeEntry(Component component, String containerName) {}
+
   private final List<Component> components = new ArrayList<>();
   private final List<ServerGroup> groups = new ArrayList<>();
   private final Map<String, List<Component>> byHost = new HashMap<>(); // never iterated
   private final Map<String, String> aliases = new HashMap<>(); // never iterated
   private final List<Route> routes = new ArrayList<>();
   private boolean hasDockerRestarts;
+  private Optional<Compose> compose = Optional.empty();
 
   public void add(Component component) {
     components.add(component);
@@ -119,6 +130,14 @@ public final class Inventory {
 
   public boolean hasDockerRestarts() {
     return hasDockerRestarts;
+  }
+
+  public void setCompose(Compose project) {
+    compose = Optional.of(project);
+  }
+
+  public Optional<Compose> compose() {
+    return compose;
   }
 
   /** Makes a host name stand for another. */

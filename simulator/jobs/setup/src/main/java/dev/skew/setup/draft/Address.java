@@ -2,6 +2,7 @@ package dev.skew.setup.draft;
 
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
+import dev.skew.rehearse.scenario.ComposeAddress;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -147,6 +148,16 @@ record Address(String scheme, String host, int port, boolean isCertain, boolean 
   boolean isLocal() {
     return host.matches("localhost|127\\..*|0\\.0\\.0\\.0|\\d+|true|false|none|null")
         || scheme.matches("file|unix|sqlite3?|classpath|s3|gs");
+  }
+
+  /** Its scheme, host and port as a variable of a scenario; empty if a scenario cannot hold it. */
+  Optional<ComposeAddress> inVariable(String variable, String component) {
+    String value = scheme.isEmpty() ? plain() : scheme + "://" + plain();
+    return variable.matches(ComposeAddress.VARIABLE_FORM)
+            && value.matches(ComposeAddress.VALUE_FORM)
+            && !host.matches("[\\d.]+")
+        ? Optional.of(new ComposeAddress(variable, value, component))
+        : Optional.empty();
   }
 
   /** The host and the port. */

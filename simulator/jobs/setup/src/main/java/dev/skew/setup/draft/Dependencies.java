@@ -259,6 +259,10 @@ final class Dependencies {
     }
     if (setting.origin() == Setting.Origin.VARIABLE && !reference.address().isPrivate()) {
       caller.addresses.putIfAbsent(setting.key(), reference.address().plain());
+      reference
+          .address()
+          .inVariable(setting.key(), callee.name)
+          .ifPresent(each -> caller.addressVariables.putIfAbsent(callee, each));
     }
   }
 

@@ -8,6 +8,7 @@ import dev.skew.rehearse.init.InitSupport;
 import dev.skew.rehearse.init.Product;
 import dev.skew.rehearse.init.Products;
 import dev.skew.rehearse.init.Setting;
+import dev.skew.rehearse.scenario.ComposeAddress;
 import dev.skew.setup.metrics.RedisUsage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,6 +16,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +62,9 @@ final class Node {
 
   /** The variables that hold the plain address of a callee. */
   final Map<String, String> addresses = new TreeMap<>();
+
+  /** For each callee, the first variable that holds its address. */
+  final Map<Node, ComposeAddress> addressVariables = new LinkedHashMap<>();
 
   /** For a data store that no component runs, the hosts at which its callers reach it. */
   final Set<String> outsideHosts = new LinkedHashSet<>();

@@ -23,6 +23,7 @@ import java.util.function.Predicate;
 
 /** Writes the scenario of a call graph, with one failure that reaches the users. */
 final class ScenarioText {
+  static final String DEFAULT_NAME = "my-system";
 
   /** Requests per second that are simulated; a higher rate is sampled. */
   private static final double MAX_SIMULATED_RATE = 30;
@@ -59,8 +60,10 @@ final class ScenarioText {
       Optional<Platform.Layout> layout,
       List<String> zones,
       Map<String, Object> monitoringServers,
-      boolean hasDockerRestarts) {
-    yaml.put("name", "my-system").put("duration", "5m").blankLine();
+      boolean hasDockerRestarts,
+      Optional<ComposeText> compose) {
+    String name = compose.map(ComposeText::scenarioName).orElse(DEFAULT_NAME);
+    yaml.source(YamlText.compact(Entries.of("name", name))).put("duration", "5m").blankLine();
     draft();
     topology(layout, zones);
     if (layout.isEmpty()) {
@@ -78,6 +81,7 @@ final class ScenarioText {
     workloads();
     baseline();
     failure();
+    compose.ifPresent(each -> each.write(yaml));
     return yaml.toString();
   }
 

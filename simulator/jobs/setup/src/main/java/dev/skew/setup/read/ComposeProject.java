@@ -4,15 +4,18 @@ import dev.skew.kernel.text.YamlValue;
 import dev.skew.monitoring.container.ComposeFile;
 import dev.skew.monitoring.container.ComposeFile.Definition;
 import dev.skew.monitoring.container.Variables;
+import dev.skew.rehearse.init.Component;
 import dev.skew.rehearse.init.InitException;
 import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.setup.question.Weights;
 import dev.skew.setup.read.ComposeService.Scope;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +47,7 @@ public final class ComposeProject implements ComposeFile.Opener<Scope> {
   private final Map<String, List<Definition<Scope>>> definitions = new LinkedHashMap<>();
   private final Map<String, ComposeService> services = new LinkedHashMap<>();
   private final Set<String> loaded = new HashSet<>();
+  private final List<Inventory.ComposeEntry> described = new ArrayList<>();
 
   private ComposeProject(Documents documents, Notes notes) {
     this.documents = documents;
@@ -92,6 +96,27 @@ public final class ComposeProject implements ComposeFile.Opener<Scope> {
             project.describe(name, service, isCorrected.test(name), inventory);
           }
         });
+    if (!project.described.isEmpty()) {
+      inventory.setCompose(
+          new Inventory.Compose(project.name(files, variables), project.described));
+    }
+  }
+
+  /**
+   * The name that Compose gives the project: {@code COMPOSE_PROJECT_NAME}, the last {@code name},
+   * or else the name of the first file's directory. It is empty if none is known.
+   */
+  private String name(List<SourceFile> files, Variables variables) {
+    List<String> candidates = new ArrayList<>(List.of(files.get(0).folder()));
+    files.stream()
+        .flatMap(file -> documents.of(file).stream())
+        .forEach(document -> candidates.add(variables.expand(document.textAt("name"))));
+    variables.get("COMPOSE_PROJECT_NAME").ifPresent(candidates::add);
+    return candidates.stream()
+        .map(each -> each.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9_-]", ""))
+        .map(each -> each.replaceFirst("^[_-]+", ""))
+        .filter(each -> each.matches(ComposeFacts.NAME_FORM))
+        .reduce("", (earlier, later) -> later);
   }
 
   private void applyProfiles(String active, SourceFile file) {
@@ -126,7 +151,9 @@ public final class ComposeProject implements ComposeFile.Opener<Scope> {
           "--set %s=none, =job or =application".formatted(name),
           name);
     } else {
-      inventory.merge(service.component());
+      Component component = service.component();
+      inventory.merge(component);
+      described.add(new Inventory.ComposeEntry(component, service.containerName()));
       service.routes().forEach(inventory::add);
       TraefikFiles.routesOf(service, services.values()).forEach(inventory::add);
       if (service.restarts()) {

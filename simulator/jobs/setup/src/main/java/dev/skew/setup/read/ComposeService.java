@@ -307,6 +307,11 @@ final class ComposeService {
     return attribute("depends_on").getOrDefault(other, "").startsWith("service_completed");
   }
 
+  /** The name of its only container; empty if Compose numbers them. */
+  String containerName() {
+    return text("container_name");
+  }
+
   boolean restarts() {
     return text("restart").matches("always|unless-stopped|on-failure.*");
   }

@@ -31,6 +31,11 @@ public interface SourceFile {
     return name().replaceFirst("[^/\\\\]*$", "");
   }
 
+  /** The name of the directory that holds it; empty if that is unknown. */
+  default String folder() {
+    return directory().replaceFirst("[/\\\\]$", "").replaceFirst(".*[/\\\\]", "");
+  }
+
   String text();
 
   /** The regular file at a path that is relative to this file's directory, if there is one. */

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -204,6 +205,11 @@ final class LocalFiles {
       boolean isEnvironment = SourceFile.isEnvironment(String.valueOf(searched.getFileName()));
       Path root = isEnvironment ? searched.resolveSibling("") : searched;
       return root.relativize(file).toString().replace('\\', '/');
+    }
+
+    @Override
+    public String folder() {
+      return Objects.toString(key(path).resolveSibling("").getFileName(), "");
     }
 
     @Override
