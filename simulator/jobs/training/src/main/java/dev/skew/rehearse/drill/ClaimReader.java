@@ -2,6 +2,7 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.text.Suggestions;
 import dev.skew.rehearse.drill.Components.Component;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.shell.ShellAnswer;
@@ -96,7 +97,9 @@ public final class ClaimReader {
     return Stream.concat(
             all.stream().filter(each -> each.name().equals(word)),
             all.stream()
-                .filter(each -> !meant.isEmpty() && meant.equals(locations.resolve(each.name()))))
+                .filter(
+                    each ->
+                        !meant.isEmpty() && meant.equals(locations.resolveClaimed(each.name()))))
         .findFirst()
         .map(each -> ShellAnswer.of(describe(each.classes()) + "\nNext: claim CLASS " + word))
         .orElseGet(() -> ShellAnswer.failure(2, "claim: " + unknown(word)));
@@ -131,7 +134,7 @@ public final class ClaimReader {
     List<String> problems = new ArrayList<>();
     TreeSet<String> nodes = new TreeSet<>();
     int classWords = namesClassInTwoWords(tokens) ? 2 : 1;
-    List<String> named = tokens.subList(classWords, tokens.size());
+    List<String> named = tokens.stream().skip(classWords).map(locations::inScenario).toList();
     for (String word : named) {
       if (!isComponent(word)) {
         problems.add(unknown(word));
@@ -176,7 +179,11 @@ public final class ClaimReader {
   /** Confirms a claim, and says if its class can be a symptom. It does not depend on the faults. */
   public String receipt(Claim claim) {
     FaultClass claimed = claim.faultClass();
-    String recorded = "recorded: " + claim.line();
+    ComposeFacts compose = ComposeFacts.of(scenario);
+    List<String> ownNames = claim.named().stream().map(compose::ownName).toList();
+    String recorded =
+        "recorded: "
+            + new Claim(claim.who(), claim.atNanos(), claimed, claim.nodes(), ownNames).line();
     if (claimed == null || !needsSpecificCause) {
       return recorded;
     }

@@ -2,6 +2,7 @@ package dev.skew.rehearse.drill;
 
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.kernel.text.Keyword;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
@@ -99,8 +100,12 @@ public final class Components {
   }
 
   public static List<Component> of(Scenario scenario) {
+    ComposeFacts compose = ComposeFacts.of(scenario);
     return new Components(scenario.withTimeline(List.of()))
-        .byName.values().stream().sorted(Comparator.comparing(Component::kind)).toList();
+        .byName.values().stream()
+            .map(each -> new Component(compose.ownName(each.name()), each.kind(), each.classes()))
+            .sorted(Comparator.comparing(Component::kind))
+            .toList();
   }
 
   /** Whether a complete diagnosis is among the classes of a component that has the fault. */

@@ -174,7 +174,8 @@ public final class DrillMonitor implements RunListener {
 
   /** The answers to the hint requests of a log. */
   public Hints hints(DrillLog log) {
-    return new Hints(faults(), log, request.scenario().model());
+    return new Hints(
+        faults(), log, request.scenario().model(), ComposeHints.of(request.scenario()));
   }
 
   Scenario scenario() {

@@ -1,5 +1,6 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.DrillPart.Clue;
 import dev.skew.rehearse.scenario.Model;
@@ -41,6 +42,7 @@ final class FaultLocations {
   private final List<Clue> hints;
 
   private final Model model;
+  private final ComposeHints composeHints;
   private final Names names;
   private final boolean hasNamedPlaces;
   private @Nullable Map<String, List<String>> dependencies;
@@ -52,6 +54,7 @@ final class FaultLocations {
       nodesByKind.computeIfAbsent(kindOf(name), kind -> new ArrayList<>()).add(name);
     }
     this.model = scenario.model();
+    this.composeHints = ComposeHints.of(scenario);
     this.names = Names.of(scenario);
     this.hasNamedPlaces = ModelFeature.NAMED_PLACES.isIn(scenario.model());
     Placed.in(names).forEach(each -> workloads.put(each.program(), each.workload()));
@@ -120,9 +123,29 @@ final class FaultLocations {
     return all().contains(name) ? List.of(name) : List.of();
   }
 
+  /**
+   * The scenario's name for a service or a container of a Compose project. A service that shares
+   * its component with others stands for its first machine. Any other word stands for itself.
+   */
+  String inScenario(String word) {
+    ComposeFacts compose = composeHints.compose();
+    if (!resolve(word).isEmpty()) {
+      return word;
+    }
+    return composeHints.containers().stream()
+        .filter(each -> each.isCalled(word))
+        .findFirst()
+        .map(
+            each ->
+                compose.ownName(each.service().component()).equals(word)
+                    ? each.service().component()
+                    : each.node().name())
+        .orElse(word);
+  }
+
   /** What a word of a claim stands for: like {@link #resolve}, and a pod for its workload. */
   List<String> resolveClaimed(String word) {
-    List<String> exact = resolve(word);
+    List<String> exact = resolve(inScenario(word));
     return exact.isEmpty() && hasNamedPlaces
         ? componentOf(word)
             .filter(workloads::containsKey)
@@ -174,7 +197,7 @@ final class FaultLocations {
 
   /** The first hint for a fault of a class, if the scenario has none. */
   String whereToLook(FaultClass faultClass) {
-    return ClassHints.where(faultClass, model);
+    return composeHints.where(faultClass).orElseGet(() -> ClassHints.where(faultClass, model));
   }
 
   /** The scenario's hint for a fault; a specific hint takes precedence over the default. */

@@ -29,6 +29,7 @@ public final class Hints {
   private final List<HiddenFault> faults;
   private final boolean reachesRepair;
   private final Model model;
+  private final ComposeHints compose;
   private final DrillLog log;
   private final Map<HiddenFault, Integer> levelByFault = new LinkedHashMap<>();
   private final Map<HiddenFault, Integer> chargedByFault = new LinkedHashMap<>();
@@ -46,10 +47,11 @@ public final class Hints {
    *
    * @param faults the faults, as returned by {@link DrillMonitor}
    */
-  Hints(List<HiddenFault> faults, DrillLog log, Model model) {
+  Hints(List<HiddenFault> faults, DrillLog log, Model model, ComposeHints compose) {
     this.reachesRepair = ModelFeature.REPAIR_SCORING.isIn(model);
     this.faults = List.copyOf(faults);
     this.model = model;
+    this.compose = compose;
     this.log = log;
     log.hints().forEach(hint -> given.add(hintFor(hint)));
   }
@@ -98,11 +100,12 @@ public final class Hints {
     return switch (level) {
       case 1 -> fault.where();
       case 2 -> fault.hint();
-      case REPAIR_LEVEL -> "repair: " + RepairHints.of(fault, model);
+      case REPAIR_LEVEL -> "repair: " + RepairHints.of(fault, model, compose);
       default ->
           fault.nodes().isEmpty()
               ? "the fault is not specific to any node"
-              : "affected nodes: " + String.join(", ", fault.nodes());
+              : "affected nodes: "
+                  + String.join(", ", fault.nodes().stream().map(compose::describe).toList());
     };
   }
 

@@ -126,7 +126,12 @@ class OutcomeScoring implements Scoring {
   public Score score(Report report, DrillLog log) {
     List<HiddenFault> faults = faults();
     Scorer scorer =
-        new Scorer(faults, log, request.scenario().model(), recovery().evidence()::isSymptom);
+        new Scorer(
+            faults,
+            log,
+            request.scenario().model(),
+            recovery().evidence()::isSymptom,
+            ComposeHints.of(request.scenario()));
     OutcomeScorer outcomes = new OutcomeScorer(this, report);
     List<Score.FaultScore> scores = new ArrayList<>();
     for (int i = 0; i < faults.size(); i++) {

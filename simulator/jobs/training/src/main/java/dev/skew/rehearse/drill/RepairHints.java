@@ -1,5 +1,6 @@
 package dev.skew.rehearse.drill;
 
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Topology;
 import java.util.List;
@@ -11,7 +12,11 @@ final class RepairHints {
 
   private RepairHints() {}
 
-  static String of(HiddenFault fault, Model model) {
+  static String of(HiddenFault fault, Model model, ComposeHints compose) {
+    return compose.repair(fault).orElseGet(() -> ofClass(fault, model, compose.compose()));
+  }
+
+  private static String ofClass(HiddenFault fault, Model model, ComposeFacts compose) {
     List<String> servers =
         fault.nodes().stream()
             .filter(each -> !FaultLocations.kindOf(each).equals(Topology.CLIENT))
@@ -24,6 +29,6 @@ final class RepairHints {
     }
     return text.replace("{node}", first)
         .replace("{nodes}", String.join(",", nodes))
-        .replace("{service}", FaultLocations.kindOf(first));
+        .replace("{service}", compose.ownName(FaultLocations.kindOf(first)));
   }
 }

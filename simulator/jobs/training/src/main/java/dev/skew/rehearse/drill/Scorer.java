@@ -30,9 +30,18 @@ final class Scorer {
    * @param isSymptom whether a claim describes what the system showed at the time
    */
   Scorer(List<HiddenFault> faults, DrillLog log, Model model, Predicate<Claim> isSymptom) {
+    this(faults, log, model, isSymptom, ComposeHints.NONE);
+  }
+
+  Scorer(
+      List<HiddenFault> faults,
+      DrillLog log,
+      Model model,
+      Predicate<Claim> isSymptom,
+      ComposeHints compose) {
     this.faults = faults;
     this.log = log;
-    this.hints = new Hints(faults, log, model);
+    this.hints = new Hints(faults, log, model, compose);
     this.judge = new ClaimJudge(faults, isSymptom);
     this.rewardsRepair = ModelFeature.REPAIR_SCORING.isIn(model);
   }

@@ -1,6 +1,7 @@
 package dev.skew.training.generate;
 
 import dev.skew.kernel.text.Suggestions;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.DraftFacts;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.tune.ApplicableFault;
@@ -48,7 +49,8 @@ record Candidate(
       }
       byKind
           .computeIfAbsent(each.kind(), kind -> new ArrayList<>())
-          .add(of(each, each.fault().incident().orElseThrow().command()));
+          .add(
+              of(each, each.fault().incident().orElseThrow().command(), ComposeFacts.of(scenario)));
     }
     return byKind;
   }
@@ -72,7 +74,9 @@ record Candidate(
     // A claim and a repair must name the machines, which the selector majority leaves open.
     boolean isMajority = fault.target().kind().endsWith("-majority");
     return of(
-        fault, isMajority ? fault.fault().incident().get().command() : fault.fault().command());
+        fault,
+        isMajority ? fault.fault().incident().get().command() : fault.fault().command(),
+        ComposeFacts.of(scenario));
   }
 
   /** The closest name, or else the incidents that have the most words in common with it. */
@@ -99,8 +103,8 @@ record Candidate(
     return command.replace(" --duration ${duration}", "");
   }
 
-  private static Candidate of(ApplicableFault fault, String line) {
-    IncidentRecipe original = fault.fault().incident().orElseThrow();
+  private static Candidate of(ApplicableFault fault, String line, ComposeFacts compose) {
+    IncidentRecipe original = fault.incidentIn(compose).orElseThrow();
     IncidentRecipe recipe =
         new IncidentRecipe(
             original.on(),
@@ -116,7 +120,7 @@ record Candidate(
           recipe,
           FaultTypes.causes(command.fault()).get(0),
           fault.target().component(),
-          claimedPlace(fault.target()),
+          compose.ownName(claimedPlace(fault.target())),
           Duration.ofMillis(fault.fault().use().map(FaultUse::buildUpMillis).orElse(0L)));
     } catch (FaultSyntaxException e) {
       throw new IllegalStateException("an applicable fault is invalid: " + recipe.command(), e);

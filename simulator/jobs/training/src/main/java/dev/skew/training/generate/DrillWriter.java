@@ -5,7 +5,9 @@ import dev.skew.kernel.Seed;
 import dev.skew.kernel.text.Listing;
 import dev.skew.kernel.text.YamlFlow;
 import dev.skew.kernel.text.YamlWriter;
+import dev.skew.rehearse.assume.ComponentNames;
 import dev.skew.rehearse.compose.ScenarioSections;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.scenario.Placed;
 import dev.skew.rehearse.scenario.Scenario;
@@ -44,7 +46,7 @@ record DrillWriter(ScenarioSections sections) {
     yaml.end();
     return yaml.begin("drill")
         .put("level", 2)
-        .put("title", YamlWriter.oneLine("On call for " + scenario().name(), 80))
+        .put("title", YamlWriter.oneLine("On call for " + systemName(), 80))
         .put("briefing", briefing())
         .put(
             "debrief",
@@ -81,14 +83,26 @@ record DrillWriter(ScenarioSections sections) {
         machines.add(group.get(0) + (group.size() > 1 ? " to " + group.get(group.size() - 1) : ""));
       }
     }
-    return "You are on call for %s.%s%s\n"
+    ComposeFacts compose = ComposeFacts.of(scenario());
+    ComposeBriefing containers = new ComposeBriefing(compose, scenario().topology());
+    return "You are on call for %s.%s%s%s\n%s"
             .formatted(
-                scenario().name(),
-                list("Its services are", services),
-                list("Its machines are", machines))
+                systemName(),
+                list("Its services are", containers.services(services)),
+                list("Its machines are", machines),
+                containers.otherNames(),
+                containers.commands())
         + "Something will go wrong, and users will notice. Find the cause, name it with 'claim', and"
         + " restore service, with 'escalate' if you need another team. If no alert pages you, support"
         + " will call. Type 'wait' to skip ahead.";
+  }
+
+  /** The name of a scenario cannot have all the characters that a Compose project's name can. */
+  private String systemName() {
+    String project = ComposeFacts.of(scenario()).project();
+    return ComponentNames.plain(project).equals(scenario().name()) && !project.isEmpty()
+        ? project
+        : scenario().name();
   }
 
   private static String list(String opening, List<String> items) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.skew.kernel.text.JsonObject;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.rehearse.runbook.TeamRunbooks;
+import dev.skew.rehearse.scenario.ComposeFacts;
 import dev.skew.rehearse.scenario.DrillPart;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.training.course.CourseDrill;
@@ -28,7 +29,7 @@ public record Briefing(
 
   private static final String PRACTICE =
       """
-      You are on call. Find out what runs here while it is quiet, with `kubectl get pods` and `dashboard`. \
+      You are on call. Find out what runs here while it is quiet, with `%s` and `dashboard`. \
       Not every fault pages, so check `alerts` too.
       Name each fault with `claim`, and repair it if it lasts. If the system stays healthy, type \
       `claim nothing`. `hint` helps, `wait` skips ahead, and `finish` shows your score.""";
@@ -36,7 +37,7 @@ public record Briefing(
   private static final String HOSTED =
       """
       Your team is on call. Agree on your roles, and find out what runs here while it is quiet, with \
-      `kubectl get pods` and `dashboard`. Not every fault pages, so check `alerts` too.
+      `%s` and `dashboard`. Not every fault pages, so check `alerts` too.
       Name each fault with `claim`, repair it if it lasts, and tell users with `status-update`. If the \
       system stays healthy, type `claim nothing`.""";
 
@@ -75,9 +76,11 @@ public record Briefing(
 
   private static Briefing outsideCourse(Scenario scenario, String title, String text) {
     DrillPart part = scenario.drill().orElseGet(() -> new DrillPart(List.of()));
+    String listing =
+        ComposeFacts.of(scenario).isPresent() ? "docker compose ps" : "kubectl get pods";
     return unnamed(
         part.title().isEmpty() ? title : part.title(),
-        part.briefing().isBlank() ? text : part.briefing());
+        part.briefing().isBlank() ? text.formatted(listing) : part.briefing());
   }
 
   /** Reads what {@link #writeTo} writes. */

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every incident of the fault catalogs can be served, and needs its repair. */
@@ -97,6 +98,32 @@ class IncidentCatalogIT {
       }
     }
     throw new AssertionError("no trial of " + kind + " passes");
+  }
+
+  static Stream<Arguments> kindsInCompose() {
+    return Stream.of(ComposeIncidentsIT.TICKETS, ComposeIncidentsIT.SHOP)
+        .flatMap(
+            system ->
+                Candidate.of(TestScenarios.read(system)).keySet().stream()
+                    .filter(each -> each.matches(System.getProperty("skew.kind", ".*")))
+                    .map(kind -> Arguments.of(kind, system)));
+  }
+
+  /** A kind that never hurts the users of a system is not served, but one that does is repaired. */
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("kindsInCompose")
+  void theCommandsOfAComposeBriefingWinGold(String kind, String system) throws Exception {
+    for (Candidate fault : Candidate.of(TestScenarios.read(system)).getOrDefault(kind, List.of())) {
+      assertThat(fault.response())
+          .allMatch(line -> line.matches("(docker compose|kubectl rollout|escalate|claim) .*"));
+      Scenario drill = IncidentGeneratorIT.drill(system, fault);
+      Trial.Verdict verdict = Trial.run(drill, 1, fault, AlertingConfig.of(List.of()));
+      if (verdict != Trial.Verdict.HARMLESS) {
+        assertThat(verdict).isEqualTo(Trial.Verdict.PLAYABLE);
+        assertGold(drill, fault);
+        return;
+      }
+    }
   }
 
   /** Its entry has two incidents, and the test above stops at the first. */

@@ -12,6 +12,7 @@
     on: single
     story: The machine ${nodes} lost its power, and had no replica.
     check: promql 'up == 0'
+    composeCheck: docker compose ps -a ${containers}
     repair: escalate datacenter --node ${nodes} --evidence 'ssh and ping get no answer'
   drill: [crash]
   classes:
@@ -233,7 +234,9 @@
     on: single
     story: The server on ${nodes} was killed, and had no replica. The machine was healthy.
     check: ssh ${nodes} journalctl -u ${unit} -n 5
+    composeCheck: docker compose ps -a ${containers}
     repair: ssh ${nodes} sudo systemctl start ${unit}
+    composeRepair: docker compose start ${containers}
 
 - defines: chaos host log-growth
   family: host-disk-space

@@ -11,7 +11,9 @@
     on: mysql-first
     story: mysqld was killed on the primary. Its machine and its data were intact, so no failover was needed.
     check: promql 'mysql_up == 0'
+    composeCheck: docker compose ps -a ${containers}
     repair: ssh ${nodes} sudo systemctl start mysql
+    composeRepair: docker compose start ${container}
 - name: mysql-replica-down
   on: mysql
   at: mysql
@@ -92,7 +94,9 @@
     on: mysql-first
     story: mysqld was frozen on the primary. Its unit was active, but ps showed the state T.
     check: ssh ${nodes} ps -o pid,stat,cmd -C mysqld
+    composeCheck: docker compose exec ${container} ps -o pid,stat,cmd -C mysqld
     repair: ssh ${nodes} sudo pkill -CONT mysqld
+    composeRepair: docker compose kill -s CONT ${container}
 
 - defines: chaos mysql connection-leak
   name: mysql-connection-leak
@@ -143,7 +147,9 @@
     on: mysql-first
     story: An idle transaction on the primary held row locks, for which the application's writes waited.
     check: mysql -h ${nodes} -e 'SHOW PROCESSLIST'
+    composeCheck: docker compose exec ${container} mysql -e 'SHOW PROCESSLIST'
     repair: mysql -h ${nodes} -e "KILL $(mysql -h ${nodes} -Nse 'SELECT blocking_pid FROM sys.innodb_lock_waits GROUP BY 1 ORDER BY count(*) DESC LIMIT 1')"
+    composeRepair: docker compose exec ${container} mysql -e "KILL $(docker compose exec ${container} mysql -Nse 'SELECT blocking_pid FROM sys.innodb_lock_waits GROUP BY 1 ORDER BY count(*) DESC LIMIT 1')"
   drill: [long-transaction]
   classes:
     - label: long-transaction

@@ -86,7 +86,9 @@
     on: postgres
     story: Patroni and PostgreSQL were killed on ${nodes}. The machines and their data were intact.
     check: promql 'up == 0'
+    composeCheck: docker compose ps -a ${containers}
     repair: for node in ${hosts}; do ssh $node sudo systemctl start --no-block ${unit}; done
+    composeRepair: docker compose start ${containers}
 - name: postgres-all-frozen
   on: postgres
   mapped: true
@@ -417,7 +419,9 @@
     on: postgres-first
     story: An ALTER TABLE waited for a session that was idle in a transaction, and all statements queued behind it.
     check: psql -h ${nodes} -c "SELECT pid, usename, state, query FROM pg_stat_activity WHERE usename <> 'app'"
+    composeCheck: docker compose exec ${container} psql -c "SELECT pid, usename, state, query FROM pg_stat_activity WHERE usename <> 'app'"
     repair: psql -h ${nodes} -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE state = 'idle in transaction' AND xact_start < now() - interval '20 seconds'"
+    composeRepair: docker compose exec ${container} psql -c "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE state = 'idle in transaction' AND xact_start < now() - interval '20 seconds'"
   drill: [lock-queue, long-transaction]
   classes:
     - label: lock-queue
@@ -484,7 +488,9 @@
     on: postgres-first
     story: The statistics of a table were stale, so each statement of the application scanned all of it.
     check: psql -h ${nodes} -c 'SELECT relname, seq_scan, idx_scan FROM pg_stat_user_tables'
+    composeCheck: docker compose exec ${container} psql -c 'SELECT relname, seq_scan, idx_scan FROM pg_stat_user_tables'
     repair: psql -h ${nodes} -c ANALYZE
+    composeRepair: docker compose exec ${container} psql -c ANALYZE
   drill: [slow-query]
   phrases:
     - kind: fault

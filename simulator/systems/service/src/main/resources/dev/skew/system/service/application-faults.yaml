@@ -26,6 +26,9 @@
     check: &history |
       kubectl logs ${object} --tail 5
       kubectl rollout history ${object}
+    composeCheck: &composeHistory |
+      docker compose logs --tail 5 ${containers}
+      kubectl rollout history ${object}
     repair: &undo kubectl rollout undo ${object}
   drill: [bad-release, mixed-versions]
   cause: [bad-release]
@@ -45,6 +48,7 @@
     on: endpoint
     story: A release of ${service} failed all requests for ${endpoint}. Its other endpoints were healthy.
     check: *history
+    composeCheck: *composeHistory
     repair: *undo
 
 # The series of a first error starts at 1, so rate() and increase() miss it unless it was exported as 0.
@@ -110,6 +114,7 @@
     command: chaos service release --service ${service} --version ${version} --slow ${times}
     story: A release of ${service} took many times as long for each request.
     check: *history
+    composeCheck: *composeHistory
     repair: *undo
 - family: app-path
   on: prober
@@ -188,6 +193,7 @@
     - on: lookup
       story: The name ${service} no longer resolved, so its callers could not connect. Its servers were healthy.
       check: kubectl logs ${caller} --tail 5
+      composeCheck: docker compose logs --tail 5 ${callerContainers}
       repair: escalate network --service ${service} --evidence 'lookups of ${service} fail'
     - added: true
       on: site
@@ -216,6 +222,7 @@
     on: service cache queue
     story: &powerLost All machines of ${service} lost their power.
     check: &down promql 'up == 0'
+    composeCheck: docker compose ps -a
     repair: &powerOn escalate datacenter --node ${nodes} --evidence 'ssh and ping get no answer'
 - name: app-restart-loop
   on: service
@@ -243,6 +250,7 @@
     on: site
     story: *powerLost
     check: *down
+    composeCheck: docker compose ps -a
     repair: *powerOn
 - family: app-certificate
   on: tls
@@ -302,6 +310,7 @@
     on: external
     story: The provider of ${service} failed ${share} of the calls. Nothing had changed on your side.
     check: &callerLog kubectl logs ${caller} --tail 5
+    composeCheck: docker compose logs --tail 5 ${callerContainers}
     repair: escalate vendor --service ${service} --evidence 'calls fail with status 500'
   drill: [failing-service, retry-storm]
   phrases: []
@@ -340,6 +349,7 @@
     on: external
     story: The provider of ${service} took 1.5s for each call. Nothing had changed on your side.
     check: *callerLog
+    composeCheck: docker compose logs --tail 5 ${callerContainers}
     repair: escalate vendor --service ${service} --evidence 'calls are slow or time out'
   drill: [slow-service, retry-storm, overload]
   phrases: []
@@ -363,6 +373,7 @@
     on: external
     story: The provider of ${service} took 30s for each call. Nothing had changed on your side.
     check: *callerLog
+    composeCheck: docker compose logs --tail 5 ${callerContainers}
     repair: escalate vendor --service ${service} --evidence 'calls are slow or time out'
 - name: app-dependency-unreachable
   on: external callee
@@ -393,6 +404,7 @@
     command: chaos service rate-limit --service ${service} --to 0.2/s
     story: The provider of ${service} lowered its rate limit, and rejected most calls with 429.
     check: *callerLog
+    composeCheck: docker compose logs --tail 5 ${callerContainers}
     repair: escalate vendor --service ${service} --evidence 'calls fail with status 429'
   drill: [rate-limit, failing-service]
   classes:
@@ -421,6 +433,9 @@
     check: &variables |
       kubectl logs ${object} --tail 5
       kubectl set env ${object} --list
+    composeCheck: &composeVariables |
+      docker compose logs --tail 5 ${containers}
+      docker compose exec ${container} env
     repair: *undo
   drill: [bad-setting]
   phrases: []
@@ -431,14 +446,15 @@
   mapped: true
   description: a setting has the wrong address for ${dependency}
   stopsWork: true
-  command: chaos service configure --service ${service} --set ${prefix}_HOST=${dependency}-old --wrong address --dependency ${dependency}
+  command: chaos service configure --service ${service} --set ${addressVariable}=${oldAddress} --wrong address --dependency ${dependency}
   settles: true
   hurtsUsers: true
   aims: []
   incident:
     on: call
-    story: A rollout of ${service} set ${prefix}_HOST to an address at which nothing listens. ${dependency} was healthy.
+    story: A rollout of ${service} set ${addressVariable} to an address at which nothing listens. ${dependency} was healthy.
     check: *variables
+    composeCheck: *composeVariables
     repair: *undo
 
 - name: app-pool-leak
@@ -455,6 +471,7 @@
     on: pool
     story: A release of ${service} did not return its connections to the pool, until none was left.
     check: *history
+    composeCheck: *composeHistory
     repair: *undo
 - name: app-database-slow
   on: database
@@ -502,7 +519,9 @@
     on: database
     story: The server of ${service} was killed on ${nodes}. The machines and their data were intact.
     check: *callerLog
+    composeCheck: docker compose logs --tail 5 ${callerContainers}
     repair: for node in ${hosts}; do ssh $node sudo systemctl start --no-block ${unit}; done
+    composeRepair: docker compose start ${containers}
 - name: app-database-frozen
   on: database
   mapped: true
@@ -518,7 +537,9 @@
     on: database
     story: The server of ${service} was frozen on ${nodes}. Its unit was active, but ps showed the state T.
     check: ssh ${first} ps -eo pid,stat,cmd
+    composeCheck: docker compose exec ${container} ps -eo pid,stat,cmd
     repair: for node in ${hosts}; do ssh $node sudo kill -CONT $(ssh $node ps aux | awk '$8 ~ /^T/ && $11 !~ /exporter/ {print $2}' | head -1); done
+    composeRepair: docker compose kill -s CONT ${containers}
 - name: app-server-frozen
   on: cache queue
   needs: freezable
