@@ -14,7 +14,7 @@ final class ComposeTable {
 
   private static final ObjectShape<ComposeAddress> ADDRESS =
       ObjectShape.of(
-              "compose address",
+              "compose-address",
               new ComposeAddress("", "localhost", ""),
               "An environment variable that holds the address of a component.")
           .required(
@@ -38,7 +38,7 @@ final class ComposeTable {
 
   private static final ObjectShape<Service> SERVICE =
       ObjectShape.of(
-              "compose service",
+              "compose-service",
               new Service("", "", "", 1, List.of(), List.of()),
               "A service of the Compose file. Each machine of its component is one container.")
           .required("name", NAME, Service::name, "Name in the Compose file.")
