@@ -34,6 +34,7 @@ final class OutcomeScorer {
   private final Optional<DrillOutcome.Paging> paging;
   private final LostWrites lostWrites;
   private final boolean isSampled;
+  private final ComposeHints composeHints;
 
   OutcomeScorer(OutcomeScoring scoring, Report report) {
     this.incidents = scoring.incidents().all();
@@ -44,6 +45,7 @@ final class OutcomeScorer {
     this.clocks = incidents.stream().map(scoring::clock).toList();
     this.paging = scoring.paging();
     this.isSampled = ResponseLog.isScaled(scoring.scenario());
+    this.composeHints = ComposeHints.of(scoring.scenario());
     this.violation =
         report.violations().stream()
             .filter(each -> !each.lastEvents().isEmpty())
@@ -96,7 +98,7 @@ final class OutcomeScorer {
     return new FaultEnding(
         FaultEnding.Kind.UNRESOLVED,
         remainingOf(incident),
-        needsRepair ? RepairHints.of(fault, report.model()) : "");
+        needsRepair ? RepairHints.of(fault, report.model(), composeHints) : "");
   }
 
   /** A fault that heals is scored only if no other grade fails a system that was left broken. */
