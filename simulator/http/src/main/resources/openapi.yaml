@@ -7875,7 +7875,7 @@ components:
         advice: { $ref: "#/components/schemas/DebriefAdvice" }
         moreAdvice: { type: array, items: { $ref: "#/components/schemas/DebriefAdvice" }, description: "The other pieces of advice, the most useful first." }
         next:
-          description: The drill of the course that the trainee should play next. Absent unless a course and a trainee are known.
+          description: The drill of the course that the trainee should play next. Only the report of a recorded solo attempt has it, for that trainee and the trainer.
           type: object
           required: [drill, title]
           properties:

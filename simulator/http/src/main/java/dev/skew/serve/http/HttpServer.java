@@ -164,7 +164,7 @@ public final class HttpServer {
         new IncidentEndpoints(system, jobs, database, scenarios, factory, blocking).all());
     addTraining(archiver, personal.people(), course);
     addJobs(jobs, resources, course);
-    addSandbox(new FinalScores(archiver), streams, version);
+    addSandbox(new FinalScores(archiver), course, streams, version);
     this.router = router(sandboxes, peers, metrics, personal.people());
   }
 
@@ -200,7 +200,7 @@ public final class HttpServer {
   }
 
   /** The routes that control and observe the run of one sandbox. */
-  private void addSandbox(FinalScores scores, Streams streams, String version) {
+  private void addSandbox(FinalScores scores, Course course, Streams streams, String version) {
     BudgetedRunner runner = new BudgetedRunner(factory.budget());
     SqlQueue sql = new SqlQueue(blocking);
     DrillPacer pacer = new DrillPacer(system);
@@ -225,7 +225,7 @@ public final class HttpServer {
     endpoints.addAll(new ForkEndpoints(factory, runner, blocking).all());
     endpoints.addAll(new StoryEndpoints(factory, blocking).all());
     endpoints.addAll(new DrillEndpoints(blocking).all(pacer));
-    endpoints.addAll(new DebriefEndpoints(scores, scores.debriefs().replays()).all());
+    endpoints.addAll(new DebriefEndpoints(scores, scores.debriefs().replays(), course).all());
   }
 
   private TuningReader tuningReader() {

@@ -85,17 +85,12 @@ public final class DrillReport {
 
   /** Writes the score with its lead, and the fields that identify its run. */
   public void writeTo(JsonObject json) {
-    writeTo(json, Optional.empty());
-  }
-
-  /** Writes the score of a trainee of a course, whose lead names the next drill. */
-  public void writeTo(JsonObject json, Optional<Lead.NextDrill> next) {
     Report run = played.report();
     json.put("scenario", run.scenario())
         .put("seed", run.seed())
         .put("traceHash", run.traceHash())
         .putUnlessEmpty("assumptions", run.assumptions());
-    Lead.of(score, next).writeTo(json.putObject("lead"));
+    Lead.of(score, Optional.empty()).writeTo(json.putObject("lead"));
     ScoreJson.write(json, score);
   }
 

@@ -143,6 +143,12 @@ class CourseEndpointsIT {
       assertThat(last.get("notices").findValuesAsText("kind")).endsWith("end");
       assertDescribed("Printed", last);
       assertThat(drill.get("/drill/reference").get("path").toString()).contains("claim ");
+      assertDescribed("DebriefLead", last.at("/score/lead"));
+      assertThat(
+              first.send("GET", "/api/sandboxes/" + id + "/drill/report", "", SERVER_TOKEN).body())
+          .contains(
+              "Next drill: "
+                  + asTrainer(first, "/api/course/trainees/Zo%C3%AB%20K").get("next").asText());
     }
 
     try (RunningServer second = open(directory, journal + "limits.sandboxes = 1")) {

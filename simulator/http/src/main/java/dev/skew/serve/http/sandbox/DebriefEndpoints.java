@@ -9,13 +9,19 @@ import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
 import dev.skew.serve.http.routing.Responses;
+import dev.skew.serve.sandbox.AttemptSettings;
 import dev.skew.serve.sandbox.SandboxRun;
 import dev.skew.training.DrillJob;
 import dev.skew.training.Player;
+import dev.skew.training.course.Course;
 import dev.skew.training.debrief.StoredDebrief;
+import dev.skew.training.progress.Syllabus;
+import dev.skew.training.review.Lead.NextDrill;
 import dev.skew.training.review.Review;
 import dev.skew.training.review.Team;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -24,7 +30,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
  * Endpoints for the score, the reference response and the debrief of a drill. They reveal the
  * faults, so only the trainer gets them before the end.
  */
-public record DebriefEndpoints(FinalScores scores, DrillReplays replays) {
+public record DebriefEndpoints(FinalScores scores, DrillReplays replays, Course course) {
 
   public List<Endpoint> all() {
     String drill = "/api/sandboxes/{id}/drill";
@@ -70,7 +76,24 @@ public record DebriefEndpoints(FinalScores scores, DrillReplays replays) {
     return revealedDrill(call)
         .thenApplyAsync(drill -> replays.review(drill, format.depth()), replays.blocking())
         .thenApply(review -> withStoredScore(review, call))
+        .thenCompose(review -> nextDrill(call).thenApply(review::withNext))
         .thenCompose(review -> Responses.text(format.contentType(), format.render(review)));
+  }
+
+  /** It follows from a trainee's progress, so only they and the trainer get it. */
+  private CompletionStage<Optional<NextDrill>> nextDrill(Call call) {
+    AttemptSettings attempt = call.sandbox().plan().training();
+    if (attempt == null
+        || attempt.trainee().isEmpty()
+        || !attempt.course().equals(course.name())
+        || !(call.isTrainer() || call.name().equals(attempt.trainee()))) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    // Scoring records the attempt, on which the next drill depends.
+    return scores
+        .of(call.id())
+        .thenCompose(recorded -> scores.team().progress(attempt.trainee()))
+        .thenApply(all -> Optional.of(NextDrill.of(Syllabus.of(course), all.in(course.name()))));
   }
 
   private CompletionStage<HttpResponse> postmortem(Call call) {
