@@ -78,7 +78,7 @@ function FirstThatHolds(props: {
       tone="page"
       at={data.at}
       lines={[...firingLines(data.series, firing), ...thresholds]}
-      note={limits.map((limit) => `The alert ${limitText(limit)}.`).join(" ")}
+      explain={(value) => [`Measures ${value}`, ...limits.map(limitText)].join(", ")}
     />
   );
   if (holds(data.series, limits)) {

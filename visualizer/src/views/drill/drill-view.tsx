@@ -75,15 +75,21 @@ function Score({ isOver }: { isOver: boolean }) {
   );
 }
 
-/** @param hasReport whether the tabs hold a desk or a debrief, which need width */
-function purposeOf(guide: Guide | undefined, isDrill: boolean, hasReport: boolean): Purpose {
+/** @param facts.hasReport whether the tabs hold a desk or a debrief, which need width */
+function purposeOf(
+  guide: Guide | undefined,
+  facts: { isIncident: boolean; hasReport: boolean; isWide: boolean },
+): Purpose {
   if (guide) {
     return guide.isInTerminal ? "typing" : "watching";
   }
-  if (hasReport) {
+  if (facts.hasReport) {
     return "reading";
   }
-  return isDrill ? "responding" : "watching";
+  if (!facts.isIncident) {
+    return "watching";
+  }
+  return facts.isWide ? "responding" : "respondingNarrow";
 }
 
 /** A step in the terminal opens it, and the diagram of a write needs its room. */
@@ -176,13 +182,13 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
   const wanted = chosenTab ?? (isOver ? "Score" : null);
   const tab = tabs.find((name) => name === wanted) ?? tabs[0] ?? null;
   const hasReport = isOver ? isScored : isTrainer && isDrill;
-  const purpose = purposeOf(guide, isDrill || hasApplication, hasReport);
+  const purpose = purposeOf(guide, { isIncident: isDrill || hasApplication, hasReport, isWide });
   const chartPane = !guide?.view && <Charts service={service} choice={charts} />;
-  // In a narrow window, a graph of services is legible only with the whole width beside the tabs.
-  const hasChartsAside = !isWide && hasApplication && purpose === "responding";
+  // In a narrow window, the picture is legible only with the whole width beside the tabs.
+  const hasChartsAside = purpose === "respondingNarrow";
   return (
     <Layout
-      purpose={hasChartsAside ? "respondingNarrow" : purpose}
+      purpose={purpose}
       task={
         <>
           <TaskTabs

@@ -5,13 +5,21 @@ import styles from "./layout.module.css";
 /** What the workspace is used for, which decides the initial sizes of its panes. */
 export type Purpose = "watching" | "typing" | "responding" | "respondingNarrow" | "reading";
 
-/** The percentages of the width for the task, and of the height for what is above the terminal. */
-const SIZES: Readonly<Record<Purpose, { task: number; system: number }>> = {
-  watching: { task: 27, system: 75 },
-  typing: { task: 27, system: 50 },
-  responding: { task: 35, system: 63 },
-  respondingNarrow: { task: 39, system: 63 },
-  reading: { task: 46, system: 66 },
+interface Percentages {
+  /** Of the width, for the left column. */
+  readonly left: number;
+  /** Of the left column's height, for the task if something is below it. */
+  readonly task: number;
+  /** Of the right column's height, for what is above an open terminal. */
+  readonly system: number;
+}
+
+const SIZES: Readonly<Record<Purpose, Percentages>> = {
+  watching: { left: 27, task: 66, system: 75 },
+  typing: { left: 27, task: 66, system: 50 },
+  responding: { left: 35, task: 66, system: 65 },
+  respondingNarrow: { left: 40, task: 53, system: 63 },
+  reading: { left: 46, task: 72, system: 66 },
 };
 
 /** The task is on the left. The system takes the rest, between the pager and the terminal. */
@@ -28,11 +36,11 @@ export function Layout(props: {
   channel: ReactNode;
 }) {
   const { purpose } = props;
-  const { task, system } = SIZES[purpose];
+  const { left, task, system } = SIZES[purpose];
   return (
     <div className={styles.workspace}>
-      <Split label="Width of the tabs" variant={purpose} direction="row" percent={task}>
-        <Split label="Height of the tabs" direction="column" percent={62}>
+      <Split label="Width of the tabs" variant={purpose} direction="row" percent={left}>
+        <Split label="Height of the tabs" variant={purpose} direction="column" percent={task}>
           {props.task}
           {props.belowTask}
         </Split>

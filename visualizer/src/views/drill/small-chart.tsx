@@ -21,22 +21,29 @@ export function SmallChart(props: {
   lines: readonly Line[];
   tone?: Tone;
   note?: string | undefined;
+  /** Puts the value into a sentence below the title, if the title does not name what it measures. */
+  explain?: (value: string) => string;
 }) {
-  const { title, unit, at, lines } = props;
+  const { title, unit, at, lines, explain } = props;
   const span = useWindow();
   const [, choose] = useSelectedTime();
   const [pointed, point] = useState<number>();
   const [first, second] = lines.filter(({ isThreshold }) => !isThreshold);
   const value = first?.values.at(pointed ?? -1) ?? null;
+  const reading = quantity(value, unit);
+  const source = second && value !== 0 && value !== null ? first?.name : undefined;
+  const note = explain?.(source ? `${reading} on ${source}` : reading) ?? props.note;
   return (
     <div className={styles.chart}>
       <p className={styles.heading}>
         <QueryLink query={props.query}>{title}</QueryLink>
-        <span className={styles.reading}>
-          {second && value !== 0 && value !== null && <span className="dim">{first?.name} </span>}
-          <b>{quantity(value, unit)}</b>
-        </span>
-        {props.note && <span className={styles.note}>{props.note}</span>}
+        {!explain && (
+          <span className={styles.reading}>
+            {source && <span className="dim">{source} </span>}
+            <b>{reading}</b>
+          </span>
+        )}
+        {note && <span className={styles.note}>{note}</span>}
       </p>
       {at && (
         <TimeSeries
