@@ -103,8 +103,9 @@ test("a lost write", async ({ open }) => {
   const { id, tokens } = await sandboxAt("impossible-timestamps", 50);
   const path = `/sandboxes/${id}/cluster?show=writes&write=lost`;
   const page = await open(path, { token: tokens.trainer, width: 1024 });
-  await page.setViewportSize({ width: 1024, height: 1200 });
+  await page.setViewportSize({ width: 1024, height: 840 });
   const diagram = page.getByRole("region", { name: "Sequence diagram" });
+  await diagram.getByRole("img").waitFor();
   await diagram.locator("..").screenshot({ path: "../docs/images/lost-write.png" });
 });
 

@@ -43,18 +43,20 @@ export function Nodes(props: {
         <div className={styles.picture} data-stepping={step !== undefined}>
           <ClusterPicture scene={shown} step={step} selected={selected} select={select} />
         </div>
-        {[...byRole(nodes)].map(([role, members]) => (
-          <Group
-            key={role}
-            members={members}
-            links={links}
-            writeRule={scene.groups?.find((each) => each.role === role)?.writeRule}
-            step={step}
-            dateMillis={dateMillis}
-            selected={selected}
-            select={select}
-          />
-        ))}
+        <div className={styles.tables}>
+          {[...byRole(nodes)].map(([role, members]) => (
+            <Group
+              key={role}
+              members={members}
+              links={links}
+              writeRule={scene.groups?.find((each) => each.role === role)?.writeRule}
+              step={step}
+              dateMillis={dateMillis}
+              selected={selected}
+              select={select}
+            />
+          ))}
+        </div>
       </div>
     </div>
   );
