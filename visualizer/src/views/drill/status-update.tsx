@@ -59,7 +59,8 @@ export function StatusUpdateForm(props: { who: { who?: string } }) {
           Post update
         </Button>
         <span className="dim">
-          {text.length}/{MAX_LENGTH}. Major means that at least half of the requests fail or are slow.
+          {text.length}/{MAX_LENGTH}. Major means that at least half of the requests fail or are
+          slow.
         </span>
       </div>
       {post.error && <p role="alert">{post.error.message}</p>}
