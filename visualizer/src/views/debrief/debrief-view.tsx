@@ -70,7 +70,7 @@ function Stored({ of: debrief, result }: { of: Schema<"StoredDebrief">; result: 
     <Debrief
       of={{ ...debrief, title: debrief.drill.title }}
       isOver
-      isTeam={attempt.team === true}
+      pathTitle={attempt.team ? "The team's commands" : `Commands of ${attempt.trainee}`}
       next={<NextDrill trainee={attempt.trainee} />}
       referenceNote={INCOMPLETE}
       tools={

@@ -89,7 +89,7 @@ function LiveDebrief({ score, isOver }: { score: Score; isOver: boolean }) {
         reference: reference.data?.path,
       }}
       isOver={isOver}
-      isTeam={isHosted}
+      pathTitle={isHosted ? "The team's commands" : "Your commands"}
       next={isInCourse && <NextDrill trainee={course.trainee || player} />}
       referenceNote={
         isInCourse ? (reference.error?.message ?? "Running the reference responder…") : undefined

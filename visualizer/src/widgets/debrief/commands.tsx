@@ -10,12 +10,12 @@ export function Commands(props: {
   path: Lines;
   reference: Lines | undefined;
   referenceNote: string | undefined;
-  isTeam: boolean;
+  pathTitle: string;
 }) {
   const { path, reference, referenceNote } = props;
   return (
     <div className={styles.paths}>
-      <CommandList title={props.isTeam ? "The team's commands" : "Your commands"} lines={path} />
+      <CommandList title={props.pathTitle} lines={path} />
       {reference && reference.length > 0 && (
         <CommandList title="Reference responder" lines={reference} />
       )}

@@ -22,7 +22,8 @@ export interface DebriefContents {
 export function Debrief(props: {
   of: DebriefContents;
   isOver: boolean;
-  isTeam: boolean;
+  /** Says whose commands it lists. */
+  pathTitle: string;
   /** What to do next, beside the result. */
   next?: ReactNode;
   /** Says why the commands of the reference responder are missing. */
@@ -64,7 +65,7 @@ export function Debrief(props: {
           path={path}
           reference={reference}
           referenceNote={props.referenceNote}
-          isTeam={props.isTeam}
+          pathTitle={props.pathTitle}
         />
       )}
       {props.tools && <Part title="Look closer">{props.tools}</Part>}

@@ -26,7 +26,7 @@ export function Lead(props: {
       <header>
         <MedalPicture medal={medal} />
         <div className={styles.result}>
-          <p className="dim">{props.title ? `${caption}: ${props.title}` : caption}</p>
+          <p className="dim">{props.title ? `${caption} · ${props.title}` : caption}</p>
           <h2>
             {RESULTS[medal]}
             {assisted && <span className="dim"> (assisted)</span>}
