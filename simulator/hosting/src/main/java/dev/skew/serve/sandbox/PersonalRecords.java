@@ -205,11 +205,15 @@ record PersonalRecords(String name, SandboxState state) {
         it.annotations());
   }
 
-  /** A score has names in its claims and hints, and in the evidence for a diagnosis. */
+  /**
+   * A score has names in its claims and hints, in the evidence for a diagnosis, and in advice that
+   * quotes it.
+   */
   private String anonymized(String score) {
     return score
         .replace("\"who\":\"" + name + "\"", "\"who\":\"" + Attempt.DELETED + "\"")
-        .replace("\"" + name + " submitted ", "\"" + Attempt.DELETED + " submitted ");
+        .replace("\"" + name + " submitted ", "\"" + Attempt.DELETED + " submitted ")
+        .replace(": " + name + " submitted ", ": " + Attempt.DELETED + " submitted ");
   }
 
   private String hide(String author) {

@@ -176,6 +176,8 @@ class StoredDebriefIT {
     assertThat(export.at("/debriefs/0/debrief/score/medal")).isEqualTo(before.at("/attempt/medal"));
     assertThat(export.toString()).doesNotContain("stayer", "my own words");
     JsonNode after = managed.get(TOKEN, ofStayer);
+    assertThat(errors("StoredDebrief", after.get("debrief"))).isEmpty();
+    assertThat(errors("PersonalData", export)).isEmpty();
     assertThat(after.toString()).contains("deleted person submitted", "my own words");
     assertThat(after.findValues("medal")).isEqualTo(before.findValues("medal"));
     assertThat(PersonalDataIT.stored(journal)).doesNotContainIgnoringCase(LEAVER, "private");
@@ -185,6 +187,11 @@ class StoredDebriefIT {
     assertThat(PersonalDataIT.stored(journal)).doesNotContain("stayer", "my own words");
     assertThat(new Database(journal).all("SELECT id FROM debrief", row -> row.getString(1)))
         .doesNotContain(idOf(day.path()));
+  }
+
+  private static Iterable<?> errors(String schema, JsonNode value) {
+    return Contract.errors(
+        OpenApi.get().document().at("/components/schemas/" + schema), value.toString());
   }
 
   private static void playAsTeam(GameDay day, String personalToken) {
