@@ -107,7 +107,7 @@ final class TrialListener implements RunListener {
   }
 
   List<FaultWindow> faultWindows() {
-    return truth.faults().stream()
+    return truth.faultsUntilRecovery().stream()
         .filter(each -> trial.fault().orElseThrow().kind().equals(each.what()))
         .map(this::faultWindow)
         .toList();

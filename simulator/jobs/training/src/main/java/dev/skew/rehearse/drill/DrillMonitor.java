@@ -141,6 +141,11 @@ public final class DrillMonitor implements RunListener {
     return scoring.faults();
   }
 
+  /** The same faults, each resolved only once the whole cluster had recovered. */
+  public List<HiddenFault> faultsUntilRecovery() {
+    return scoring.faultsUntilRecovery();
+  }
+
   /** Whether an entry that has started belongs to the timeline, and is no fault to diagnose. */
   public boolean isRoutine(String entry) {
     return !Run.isCommandId(entry)

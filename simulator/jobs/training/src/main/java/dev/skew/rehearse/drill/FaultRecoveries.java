@@ -16,12 +16,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds when the cluster recovered from each fault by itself, whatever became of the others. With
- * one fault, and before model 7, that is when the whole cluster recovered.
+ * Finds when the cluster recovered from each fault, whatever became of the others. With one fault,
+ * and before model 7, that is when the whole cluster recovered.
  */
 final class FaultRecoveries {
 
-  private final RecoveryTracker cluster;
+  private final RecoveryTracker whole;
   private final DrillIncidents incidents;
   private final ResponseLog responses;
   private final FaultAttribution attribution;
@@ -29,8 +29,8 @@ final class FaultRecoveries {
   private int nowSecond;
 
   FaultRecoveries(
-      RecoveryTracker tracker, Cluster cluster, DrillIncidents incidents, ResponseLog responses) {
-    this.cluster = tracker;
+      RecoveryTracker whole, Cluster cluster, DrillIncidents incidents, ResponseLog responses) {
+    this.whole = whole;
     this.incidents = incidents;
     this.responses = responses;
     this.attribution = new FaultAttribution(cluster, incidents);
@@ -40,7 +40,7 @@ final class FaultRecoveries {
   void onSecond(int second, List<Finding> findings) {
     nowSecond = second;
     List<ResponseLog.Count> recent = responses.counts(second - WINDOW_SECONDS, second);
-    List<String> hurt = new ArrayList<>(cluster.losses().rolesLosing(second));
+    List<String> hurt = new ArrayList<>(whole.losses().rolesLosing(second));
     recent.stream().filter(FaultRecoveries::isUnhealthy).forEach(each -> hurt.add(each.role()));
     List<String> roles =
         Stream.concat(recent.stream().map(ResponseLog.Count::role), Stream.of(LossTracker.ANY_ROLE))
@@ -55,12 +55,12 @@ final class FaultRecoveries {
 
   /** The time from which no problem of a fault remained; or {@link RecoveryTracker#NEVER}. */
   long resolvedNanos(DrillIncident incident) {
-    return ownNanos(incident, cluster::resolvedNanos, cluster.losses()::rolesLosing);
+    return ownNanos(incident, whole::resolvedNanos, whole.losses()::rolesLosing);
   }
 
   /** The time from which nothing of a fault was left to repair, although writes may be lost. */
   long repairedNanos(DrillIncident incident) {
-    return ownNanos(incident, cluster::repairedNanos, cluster.losses()::rolesUnrepaired);
+    return ownNanos(incident, whole::repairedNanos, whole.losses()::rolesUnrepaired);
   }
 
   /** Whether the cause of a fault may still be there, and not only its effects. */
@@ -71,12 +71,12 @@ final class FaultRecoveries {
   /** Descriptions of what is left of a fault. */
   List<String> remaining(DrillIncident incident) {
     if (!areSeparate()) {
-      return cluster.remaining();
+      return whole.remaining();
     }
     FaultRecord fault = attribution.of(incident);
     List<String> own =
-        cluster.remaining(fault.problems(), role -> fault.isSuspected(role, nowSecond));
-    return own.isEmpty() && isLastToRecover(incident) ? cluster.remaining() : own;
+        whole.remaining(fault.problems(), role -> fault.isSuspected(role, nowSecond));
+    return own.isEmpty() && isLastToRecover(incident) ? whole.remaining() : own;
   }
 
   private boolean isLastToRecover(DrillIncident incident) {
@@ -96,13 +96,13 @@ final class FaultRecoveries {
       return wholeNanos.applyAsLong(incident);
     }
     List<DrillIncident> all = incidents.all();
-    List<Long> whole = all.stream().map(wholeNanos::applyAsLong).toList();
+    List<Long> together = all.stream().map(wholeNanos::applyAsLong).toList();
     List<Long> own =
         IntStream.range(0, all.size())
-            .mapToObj(i -> aloneNanos(attribution.of(all.get(i)), whole.get(i), losses))
+            .mapToObj(i -> aloneNanos(attribution.of(all.get(i)), together.get(i), losses))
             .toList();
     long nanos = own.get(all.indexOf(incident));
-    return nanos == Collections.max(own) ? Math.max(nanos, Collections.max(whole)) : nanos;
+    return nanos == Collections.max(own) ? Math.max(nanos, Collections.max(together)) : nanos;
   }
 
   /**

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -106,20 +107,32 @@ class OutcomeScoring implements Scoring {
 
   @Override
   public List<HiddenFault> faults() {
-    return recovery == null ? List.of() : incidents.all().stream().map(this::toFault).toList();
+    return faults(incident -> recovery().byFault().resolvedNanos(incident));
+  }
+
+  @Override
+  public List<HiddenFault> faultsUntilRecovery() {
+    return faults(incident -> recovery().resolvedNanos(incident));
+  }
+
+  private List<HiddenFault> faults(ToLongFunction<DrillIncident> resolvedNanos) {
+    return recovery == null
+        ? List.of()
+        : incidents.all().stream()
+            .map(each -> toFault(each, resolvedNanos.applyAsLong(each)))
+            .toList();
   }
 
   /** A fault can be claimed until the whole cluster has recovered, and for a while after that. */
-  private HiddenFault toFault(DrillIncident incident) {
-    long resolvedNanos = recovery().resolvedNanos(incident);
+  private HiddenFault toFault(DrillIncident incident, long resolvedNanos) {
     AnswerKey key = answerKey(incident);
     boolean namesMistakes = ModelFeature.REPAIR_SCORING.isIn(request.scenario().model());
     return incident.toFault(
         namesMistakes ? key.withNamedMistake(incident) : key,
         incidents.namedDiagnoses(incident),
         recovery().evidence().databasesHitBy(incident),
-        recovery().byFault().resolvedNanos(incident),
-        Math.max(resolvedNanos, incident.endedNanos()));
+        resolvedNanos,
+        Math.max(recovery().resolvedNanos(incident), incident.endedNanos()));
   }
 
   @Override
@@ -203,14 +216,13 @@ class OutcomeScoring implements Scoring {
         || incidents.all().stream().anyMatch(each -> each.isTimed() && each.isActive())) {
       return false;
     }
-    List<HiddenFault> faults = faults();
-    for (int i = 0; i < faults.size(); i++) {
-      HiddenFault fault = faults.get(i);
+    List<HiddenFault> faults = faultsUntilRecovery();
+    for (HiddenFault fault : faults) {
       boolean isDetected =
           claims.stream()
               .anyMatch(claim -> claim.atNanos() < atNanos && fault.isDiagnosedBy(claim, faults));
       long graceNanos = isDetected ? CONFIRMATION_NANOS : fault.lookbackNanos();
-      if (atNanos - graceNanos < tracker.resolvedNanos(incidents.all().get(i))) {
+      if (atNanos - graceNanos < fault.resolvedNanos()) {
         return false;
       }
     }

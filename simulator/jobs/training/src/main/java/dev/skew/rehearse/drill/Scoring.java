@@ -23,6 +23,10 @@ interface Scoring {
 
   List<HiddenFault> faults();
 
+  default List<HiddenFault> faultsUntilRecovery() {
+    return faults();
+  }
+
   Score score(Report report, DrillLog log);
 
   default boolean endsRun(long atNanos, List<Claim> claims) {

@@ -79,14 +79,14 @@ class DrillIT {
         .allSatisfy(mark -> assertThat(mark.evidence()).isEqualTo("not detected"));
   }
 
-  /** The partition heals after 30 seconds, but the cluster is unhealthy while writes are frozen. */
+  /** The clock is repaired at 60 s, but the cluster is unhealthy while writes are frozen. */
   @Test
   void recklessActionsDelayResolution() {
     String scale = "kubectl scale deployment api-server --replicas=";
     Score reckless = score(PARTITIONED, REPAIRED + "55s " + scale + "0\n95s " + scale + "1\n");
 
-    assertThat(reckless.faults().get(0).resolution().value())
-        .isGreaterThan(score(PARTITIONED, REPAIRED).faults().get(0).resolution().value() + 20);
+    assertThat(reckless.faults().get(1).resolution().value())
+        .isGreaterThan(score(PARTITIONED, REPAIRED).faults().get(1).resolution().value() + 20);
   }
 
   @Test
