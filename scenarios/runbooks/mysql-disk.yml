@@ -23,11 +23,11 @@ steps:
     In a drill, claim binlog-retention.
   run: ssh $NODE "sudo rm $OLDEST && mysql -e 'PURGE BINARY LOGS BEFORE NOW() - INTERVAL $KEEP SECOND; SET PERSIST binlog_expire_logs_seconds = $KEEP'"
   done: { did: chaos mysql purge-binlogs }
-- do: Delete the file, if it does not belong to MySQL
+- do: Delete the file or move it to another disk, if it does not belong to MySQL
   if: another file
   why: In a drill, claim disk-full.
   run: ssh $NODE sudo rm $FILE
-  done: { did: chaos host remove }
+  done: { promql: 'min(node_filesystem_avail_bytes / node_filesystem_size_bytes) > 0.01' }
 - do: Check what the commits wait for
   if: free space
   run: mysql -h $NODE -e 'SELECT state, count(*) FROM information_schema.processlist GROUP BY state'

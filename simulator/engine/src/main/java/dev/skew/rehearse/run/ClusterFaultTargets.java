@@ -164,6 +164,9 @@ final class ClusterFaultTargets implements FaultTargets {
     WalDisk<?> disk = cluster.disk(node);
     disk.slowSyncs(state.syncLatency().toNanos());
     disk.stall(state.stalled());
+    if (state.full() && !disk.isFull()) {
+      cluster.operatingSystem(node).storage().onFilling();
+    }
     disk.fill(state.full());
   }
 

@@ -63,6 +63,10 @@ public record VirtualFile(
     return new VirtualFile(path, isDirectory, user, modifiedNanos, size, content, target);
   }
 
+  VirtualFile withTime(long nanos) {
+    return new VirtualFile(path, isDirectory, owner, nanos, size, content, target);
+  }
+
   /** The last component of the path. */
   public String name() {
     return path.substring(path.lastIndexOf('/') + 1);

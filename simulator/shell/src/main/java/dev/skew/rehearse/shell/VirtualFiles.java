@@ -121,7 +121,7 @@ public final class VirtualFiles {
   }
 
   /** Whether this session has created a file. */
-  boolean isOwn(Call call, String absolute) {
+  public boolean isOwn(Call call, String absolute) {
     return own(call.host()).containsKey(absolute);
   }
 
@@ -162,6 +162,29 @@ public final class VirtualFiles {
     }
     store(call, absolute, text, isAppend);
     return Turn.print("");
+  }
+
+  /**
+   * Makes way for a file that a source is about to list, by discarding one of the session.
+   *
+   * @return the refusal, if the path is that of a file whose loss would do damage
+   */
+  public Optional<Turn> vacate(Call call, String absolute) throws FileException {
+    if (isOwn(call, absolute) && !find(call, absolute).orElseThrow().isDirectory()) {
+      discard(call.host(), absolute);
+      return Optional.empty();
+    }
+    if (find(call, absolute).isPresent()) {
+      return Optional.of(
+          hazards.refuseWrite(call, absolute, "", false).orElseThrow(VirtualFiles::readOnly));
+    }
+    checkCreatable(call, absolute);
+    return Optional.empty();
+  }
+
+  /** Sets the time of a file of the session. Any other keeps its own. */
+  public void setModified(Call call, String path, long nanos) {
+    own(call.host()).computeIfPresent(resolve(call, path), (same, file) -> file.withTime(nanos));
   }
 
   /**

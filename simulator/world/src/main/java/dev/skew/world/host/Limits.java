@@ -43,6 +43,9 @@ final class Limits {
     if (host.hasFaults() || !exhausted.isEmpty() || shortage > 0) {
       return true;
     }
+    if (nowNanos % CHECK_NANOS == 0 && !findFilledByOperator().isEmpty()) {
+      return true;
+    }
     boolean hasTenants = host.tenants().residentBytes() > 0;
     return (nowNanos % CHECK_NANOS == 0 || (hasTenants && host.memory().isExhausted()))
         && applies()
@@ -58,7 +61,7 @@ final class Limits {
       killLargest();
     }
     shortage = applies() ? host.memory().shortage() : 0;
-    Set<Resource> current = applies() ? findExhausted() : Set.of();
+    Set<Resource> current = applies() ? findExhausted() : findFilledByOperator();
     for (Resource resource : current) {
       if (!exhausted.contains(resource)) {
         setup.trace().record(new HostEvent.Exhausted(setup.id(), resource));
@@ -142,7 +145,12 @@ final class Limits {
     host.onOomKill(largest);
   }
 
-  private Set<Resource> findExhausted() {
+  /** The files that an operator has placed fill a disk even if limits are not enforced. */
+  private Set<Resource> findFilledByOperator() {
+    return host.storage().hasPlacedFiles() ? findFull() : Set.of();
+  }
+
+  private Set<Resource> findFull() {
     Set<Resource> found = EnumSet.noneOf(Resource.class);
     Filesystem data = host.storage().data();
     // A disk that a fault has filled rejects writes by itself, and only until that fault ends.
@@ -152,6 +160,11 @@ final class Limits {
     if (data.freeInodes() == 0) {
       found.add(Resource.INODES);
     }
+    return found;
+  }
+
+  private Set<Resource> findExhausted() {
+    Set<Resource> found = findFull();
     if (host.openFiles() >= host.spec().maxFiles()) {
       found.add(Resource.SYSTEM_FILES);
     }

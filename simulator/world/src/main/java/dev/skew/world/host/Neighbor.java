@@ -28,7 +28,11 @@ public final class Neighbor {
   /** The part of its log or spool that no fault has caused. */
   private long usualSize;
 
+  /** Where its log or spool is. A process keeps writing to a file that has been renamed. */
+  private String path;
+
   private int restarts;
+  private long writtenNanos;
   private long grownNanos;
   private long startedNanos;
   private long faultNanos;
@@ -43,6 +47,8 @@ public final class Neighbor {
     this.isResident = isResident;
     this.pid = pid;
     this.usualSize = agent.size();
+    this.path = agent.path();
+    this.writtenNanos = nowNanos;
     this.grownNanos = nowNanos;
     this.startedNanos = nowNanos;
   }
@@ -148,11 +154,23 @@ public final class Neighbor {
   public Optional<DiskUsage> file() {
     return agent.output() == Agent.Output.NONE || isUnlinked
         ? Optional.empty()
-        : Optional.of(new DiskUsage(agent.path(), diskBytes(), hasLog() ? 1 : inodes()));
+        : Optional.of(new DiskUsage(path, diskBytes(), hasLog() ? 1 : inodes()));
   }
 
-  public boolean owns(String path) {
-    return file().filter(file -> file.path().equals(path)).isPresent();
+  public boolean owns(String other) {
+    return path.equals(other) && file().isPresent();
+  }
+
+  /** The path of its log or spool, or the last one if that was deleted. */
+  public String path() {
+    return path;
+  }
+
+  /** A healthy process writes all the time, and a faulty one while its file can grow. */
+  Optional<HostFile> file(long nowNanos) {
+    HostFile.Kind kind = hasLog() ? HostFile.Kind.LOG : HostFile.Kind.SPOOL;
+    long nanos = isRunning && !fillsFile() ? nowNanos : writtenNanos;
+    return file().map(usage -> new HostFile(usage, kind, agent.path(), nanos));
   }
 
   /** Whether a fault can take it over. */
@@ -169,6 +187,7 @@ public final class Neighbor {
     isDecoy = false;
     grownNanos = nowNanos;
     faultNanos = nowNanos;
+    writtenNanos = nowNanos;
   }
 
   /** Ends its fault, and frees what that has accumulated. */
@@ -181,9 +200,11 @@ public final class Neighbor {
   void grow(long nowNanos, long available) {
     check(nowNanos >= grownNanos, "a leak grew at %d ns, then at %d ns", grownNanos, nowNanos);
     if (isRunning && fault instanceof HostFault.Growth growth) {
+      double before = amount;
       double wanted = growth.perSecond() * (double) (nowNanos - grownNanos) / SimTime.SECOND;
       amount += Math.min(wanted, (double) Math.max(0, available));
       amount = growth.limit() > 0 ? Math.min(amount, (double) growth.limit()) : amount;
+      writtenNanos = amount > before ? nowNanos : writtenNanos;
     }
     grownNanos = nowNanos;
   }
@@ -194,10 +215,12 @@ public final class Neighbor {
     startedNanos = grownNanos;
     restarts = isAutomatic ? restarts + 1 : 0;
     dropVolatile();
+    path = isUnlinked ? agent.path() : path;
     isUnlinked = false;
   }
 
-  void stop() {
+  void stop(long nowNanos) {
+    writtenNanos = fillsFile() ? writtenNanos : nowNanos;
     isRunning = false;
     dropVolatile();
   }
@@ -207,7 +230,28 @@ public final class Neighbor {
     isUnlinked = hasLog() || (isResident && !isRunning);
     if (!isUnlinked || !isRunning) {
       truncateFile();
+      path = agent.path();
     }
+  }
+
+  void renameFile(String target) {
+    path = target;
+  }
+
+  /** Gives up a renamed file, because its next process opens the usual path. */
+  Optional<HostFile> leaveRenamedFile(long nowNanos) {
+    Optional<HostFile> left =
+        file(nowNanos).filter(file -> isRunning && !path.equals(agent.path()));
+    if (left.isPresent()) {
+      truncateFile();
+      path = agent.path();
+    }
+    return left;
+  }
+
+  /** Appends to a file that it finds at its path. */
+  void adopt(DiskUsage file) {
+    usualSize += hasLog() ? file.bytes() : file.files();
   }
 
   void truncateFile() {

@@ -270,6 +270,7 @@ public final class OperatingSystem {
   public Neighbor start(HostFault fault, Runnable onResolved) {
     Neighbor neighbor = new Neighbor(Agent.startedBy(fault), false, nextPid++, nowNanos());
     neighbors.add(neighbor);
+    storage.open(neighbor);
     reportUnit(neighbor, /* isStarted= */ true);
     return begin(neighbor, fault, onResolved);
   }
@@ -313,29 +314,31 @@ public final class OperatingSystem {
   public void stop(Neighbor neighbor) {
     unitFiles.keep(neighbor.name());
     reportUnit(neighbor, /* isStarted= */ false);
-    change(neighbor, "stopped " + neighbor.name(), Neighbor::stop);
+    change(neighbor, "stopped " + neighbor.name(), each -> each.stop(nowNanos()));
   }
 
   /** Replaces a running process, which frees its memory and descriptors. Its fault continues. */
   public void restart(Neighbor neighbor) {
     reportUnit(neighbor, /* isStarted= */ false);
-    change(neighbor, "restarted " + neighbor.name(), each -> each.restart(nextPid++, false));
+    change(
+        neighbor, "restarted " + neighbor.name(), each -> storage.restart(each, nextPid++, false));
     reportUnit(neighbor, /* isStarted= */ true);
   }
 
   public void deleteFile(Neighbor neighbor) {
-    change(neighbor, "deleted " + neighbor.agent().path(), Neighbor::deleteFile);
+    change(neighbor, "deleted " + neighbor.path(), Neighbor::deleteFile);
   }
 
   public void truncateFile(Neighbor neighbor) {
-    change(neighbor, "emptied " + neighbor.agent().path(), Neighbor::truncateFile);
+    change(neighbor, "emptied " + neighbor.path(), Neighbor::truncateFile);
   }
 
   /** Deletes or empties one of the {@linkplain Storage#isArchive archives}. */
   public void clearArchive(String path, boolean isDeleted) {
+    boolean isLoss = storage.isOnlyCopyOfOldFile(path);
     storage.clearArchive(path, isDeleted);
     // It goes with the rest when an operator wipes the data directory.
-    if (storage.dataBytes() > 0) {
+    if (isLoss && storage.dataBytes() > 0) {
       reportNeedless((isDeleted ? "deleted " : "emptied ") + path);
     }
     limits.enforce();
@@ -386,7 +389,7 @@ public final class OperatingSystem {
   void onOomKill(@Nullable Neighbor victim) {
     oomKills++;
     if (victim != null) {
-      victim.restart(nextPid++, /* isAutomatic= */ true);
+      storage.restart(victim, nextPid++, /* isAutomatic= */ true);
       reportUnit(victim, /* isStarted= */ true);
     }
   }
@@ -398,6 +401,10 @@ public final class OperatingSystem {
     long nanos = Math.min(SimTime.SECOND, bytes * WalDisk.NANOS_PER_BYTE);
     diskOffset = diskOffset.plus(new DiskCounters(0, 0, 0, requests, bytes, nanos, 0, nanos));
     logWriteNanos += nanos;
+  }
+
+  void enforceLimits() {
+    limits.enforce();
   }
 
   boolean hasFaults() {
@@ -464,7 +471,7 @@ public final class OperatingSystem {
     network.onBoot();
     for (Neighbor each : neighbors) {
       each.grow(nowNanos(), 0);
-      each.restart(nextPid++, /* isAutomatic= */ false);
+      storage.restart(each, nextPid++, /* isAutomatic= */ false);
     }
     unitFiles.onBoot();
   }

@@ -93,6 +93,7 @@ final class ClusterInspector {
       Cluster.Host host, List<Injection> injections, long atNanos) {
     List<RecoveryProblem> problems = new ArrayList<>();
     checkServer(host, injections, problems);
+    fullDisk(host.id()).ifPresent(problems::add);
     if (host.handle().isPowered()) {
       boolean hadClockFault = incidents.anyAffects(FaultClass.CLOCK, host.id().name());
       problems.addAll(clocks.problems(host.id(), hadClockFault, atNanos));
@@ -138,6 +139,16 @@ final class ClusterInspector {
   boolean isInService(NodeId node) {
     RecoveryCheck check = checkOf(node);
     return check == null || check.isInService(node);
+  }
+
+  /** A fault ends when its file leaves, but the file can come back or fill another disk. */
+  private Optional<RecoveryProblem> fullDisk(NodeId node) {
+    return cluster
+        .operatingSystem(node)
+        .storage()
+        .placedFileThatFills()
+        .map(file -> "%s fills a disk of %s".formatted(file.path(), node.name()))
+        .map(text -> RecoveryProblem.of(Kind.STATE, List.of(node), text).causedBy(FaultClass.DISK));
   }
 
   private void checkServer(

@@ -18,6 +18,8 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays of the course as a beginner would type them, and the two forms of the truth crisis. */
 @Tag(Soak.LONG)
@@ -32,6 +34,30 @@ class BeginnerPlaysIT {
 
     assertMedal(drill, Medal.BRONZE);
     assertThat(output(drill)).contains("ssh etcd-2 sudo systemctl start", "etcd.service");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mv $file /var/tmp/", "cp $file /var/tmp/ && sudo rm $file"})
+  void keepingTheFileThatFillsADiskIsAsGoodAsDeletingIt(String repair) {
+    PlayedDrill drill = playFullDisk("ssh mysql-2 \"sudo " + repair + '"');
+
+    assertMedal(drill, Medal.GOLD);
+    Harm harm = drill.score().outcome().orElseThrow().harm();
+    assertThat(harm.unneededChanges()).isEmpty();
+  }
+
+  @Test
+  void movingTheFileBackLeavesTheDiskFull() {
+    PlayedDrill drill =
+        playFullDisk("ssh mysql-2 \"sudo mv $file /var/tmp/a && sudo mv /var/tmp/a $file\"");
+
+    assertMedal(drill, Medal.FAIL);
+    assertThat(CourseDrillsIT.describe(drill)).contains("copy-4001.bak fills a disk of mysql-2");
+  }
+
+  private static PlayedDrill playFullDisk(String repair) {
+    String diagnosis = "file=/var/lib/mysql/copy-4001.bak; claim disk-full mysql-2; ";
+    return play("commits-hang", 780178867, diagnosis + repair + "; sleep 70");
   }
 
   @Test

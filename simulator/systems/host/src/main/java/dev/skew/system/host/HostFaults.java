@@ -3,7 +3,10 @@ package dev.skew.system.host;
 import static dev.skew.world.fault.spi.FaultType.Layer.MACHINE;
 
 import dev.skew.kernel.Reason;
+import dev.skew.rehearse.scenario.Model;
+import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.simulation.Cluster;
+import dev.skew.world.fault.FaultScope;
 import dev.skew.world.fault.Quantities;
 import dev.skew.world.fault.spi.ActiveFault;
 import dev.skew.world.fault.spi.Arguments;
@@ -111,6 +114,13 @@ final class HostFaults {
               .phrase("fill the connection tracking table at {rate}[ from the process {process}]"));
 
   private HostFaults() {}
+
+  /** The model of a scenario file that is being read, or of a run. */
+  static Model modelOf(FaultScope scope) {
+    return scope instanceof Names file
+        ? file.model()
+        : scope.find(Cluster.class).orElseThrow().scenario().model();
+  }
 
   static OperatingSystem host(ActiveFault<?> active, NodeId node) {
     return active.get(Cluster.class).operatingSystem(node);

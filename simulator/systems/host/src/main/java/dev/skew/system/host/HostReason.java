@@ -39,6 +39,9 @@ enum HostReason implements ReasonCode {
   NO_CONFIG_FILE("{0} has no configuration file {1}"),
   UNSUPPORTED_SETTING("not supported: {0}"),
   NO_SUCH_FILE("{0} has no removable file {1}; list its files with du"),
+  NO_MOVABLE_FILES("files can be moved and copied from model 7; raise the model of the scenario"),
+  PATH_IN_USE("{0} cannot put the file at {1}, because that path is in use; choose another"),
+  TOO_MANY_FILES("{0} already has {1} moved or copied files; delete some first"),
   NO_TIME_DAEMON("{0} has no time daemon; set clocks.default.ntp.enabled"),
   TIME_DAEMON_STOPPED("the time daemon of {0} is not running; start it first"),
   NOT_CHRONY("{0} runs ntpd, which has no makestep; use chaos time ntp --state sync"),
@@ -61,6 +64,7 @@ enum HostReason implements ReasonCode {
       case MACHINE_DOWN, NOT_RUNNING, UNIT_MASKED, TIME_DAEMON_STOPPED -> false;
       case TIME_SOURCE_NOT_USED, TIME_SOURCE_PRESENT, TIME_SOURCE_SILENT -> false;
       case TOO_MANY_RULES, TOO_MANY_TICKETS, TOO_MANY_TIME_SOURCES -> false;
+      case PATH_IN_USE, TOO_MANY_FILES -> false;
       default -> true;
     };
   }

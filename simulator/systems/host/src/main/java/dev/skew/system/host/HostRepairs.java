@@ -24,7 +24,7 @@ final class HostRepairs {
 
   private static final Flag<String> PROCESS =
       Flag.name("process", "name of the process").withDefault(null);
-  private static final Flag<String> PATH =
+  static final Flag<String> PATH =
       new Flag<>("path", "PATH", HostRepairs::path, text -> text, null, "absolute path");
 
   static final List<FaultType<?>> ALL =

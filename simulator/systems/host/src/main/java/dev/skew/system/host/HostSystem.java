@@ -197,6 +197,7 @@ public final class HostSystem
                 onServers(HostFaults.ALL),
                 onServers(NicFaults.ALL),
                 onServers(HostRepairs.ALL),
+                onServers(FileActions.ALL),
                 onServers(NetworkActions.ALL),
                 onServers(UnitActions.ALL),
                 onServers(HostSettingActions.ALL),

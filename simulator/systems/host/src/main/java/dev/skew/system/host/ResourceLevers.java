@@ -89,7 +89,10 @@ record ResourceLevers(FaultHit hit, HostSettings hosts) {
                 "One more volume for each machine.")
             .offeredIf(machines().allMatch(host -> host.dataDiskBytes() == 0)),
         Lever.ofVerbs(
-            HostAction.FreeDisk.class, HostAction.Truncate.class, HostAction.Remove.class),
+            HostAction.FreeDisk.class,
+            HostAction.Truncate.class,
+            HostAction.Remove.class,
+            HostAction.Move.class),
         stop);
   }
 

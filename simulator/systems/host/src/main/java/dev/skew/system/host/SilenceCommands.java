@@ -3,9 +3,7 @@ package dev.skew.system.host;
 import dev.skew.kernel.Reason;
 import dev.skew.observe.pager.Silence;
 import dev.skew.observe.telemetry.LabelMatcher;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.ModelFeature;
-import dev.skew.rehearse.scenario.Names;
 import dev.skew.rehearse.silence.RunSilence;
 import dev.skew.rehearse.silence.SilenceAction;
 import dev.skew.rehearse.silence.SilenceAction.Add;
@@ -125,11 +123,7 @@ final class SilenceCommands {
   }
 
   private static Optional<Reason> needsModel(FaultScope scope) {
-    Model model =
-        scope instanceof Names file
-            ? file.model()
-            : scope.find(Cluster.class).orElseThrow().scenario().model();
-    return ModelFeature.SILENCE_COMMANDS.isIn(model)
+    return ModelFeature.SILENCE_COMMANDS.isIn(HostFaults.modelOf(scope))
         ? Optional.empty()
         : Optional.of(HostReason.NO_SILENCE_COMMANDS.with());
   }

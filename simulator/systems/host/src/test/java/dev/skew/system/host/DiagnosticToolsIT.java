@@ -78,7 +78,7 @@ class DiagnosticToolsIT {
                   "find /tmp"))
           .isEqualTo("/tmp\n/tmp/c\n/tmp/c/b\n/tmp/c/b/hostname\n");
       assertThat(session.run("stat -c %s /tmp/c/b/hostname")).isEqualTo("5\n");
-      assertThat(session.type("mv /tmp/c /tmp/c/b").err()).contains("inside it");
+      assertThat(session.type("mv /tmp/c /tmp/c/b").err()).contains("to a subdirectory of itself");
       assertThat(session.run("rm -r /tmp/c", "ls /tmp")).isEmpty();
     }
   }

@@ -53,13 +53,6 @@ final class DiskTools {
 
   private DiskTools() {}
 
-  static Filesystem filesystemOf(OperatingSystem os, String path) {
-    Filesystem data = os.storage().data();
-    return VirtualFiles.isWithin(path, data.mountpoint())
-        ? data
-        : os.storage().filesystems().get(0);
-  }
-
   private static Turn df(FileCall df) throws OptionException {
     OperatingSystem os = df.os().orElse(null);
     if (os == null) {
@@ -78,7 +71,11 @@ final class DiskTools {
       os.storage().filesystems().stream()
           .filter(each -> each.device().equals(path))
           .findFirst()
-          .or(() -> df.files().find(df.call(), path).map(file -> filesystemOf(os, file.path())))
+          .or(
+              () ->
+                  df.files()
+                      .find(df.call(), path)
+                      .map(file -> os.storage().filesystemOf(file.path())))
           .ifPresentOrElse(
               shown::add, () -> errors.append("df: " + path + ": No such file or directory\n"));
     }

@@ -69,7 +69,7 @@ record FileCall(Hosts hosts, VirtualFiles files, Call call, Arguments args) {
 
   /** The mount point of the disk that holds an absolute path. */
   String mountpoint(String path) {
-    return os().map(os -> DiskTools.filesystemOf(os, path).mountpoint()).orElse("/");
+    return os().map(os -> os.storage().filesystemOf(path).mountpoint()).orElse("/");
   }
 
   /** The files that a directory holds without listing them, or one for any other file. */

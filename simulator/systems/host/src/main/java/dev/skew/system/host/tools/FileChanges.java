@@ -4,19 +4,14 @@ import dev.skew.rehearse.shell.Arguments;
 import dev.skew.rehearse.shell.FileException;
 import dev.skew.rehearse.shell.OptionException;
 import dev.skew.rehearse.shell.Options;
-import dev.skew.rehearse.shell.ShellAnswer;
 import dev.skew.rehearse.shell.Steps;
 import dev.skew.rehearse.shell.ToolSpec;
 import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.rehearse.shell.VirtualFiles;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** {@code rm}, {@code truncate}, {@code touch}, {@code mkdir}, {@code cp} and {@code mv}. */
 final class FileChanges {
@@ -56,17 +51,17 @@ final class FileChanges {
           FileCall.tool(
               "cp",
               "copy files",
-              "[-r] SOURCE... TARGET",
+              "[-r|-a] [-p] SOURCE... TARGET",
               Options.gnu("cp")
-                  .flags("-r -R --recursive -a --archive", "-f --force", "-p")
+                  .flags("-r -R --recursive", "-a --archive", "-f --force", "-p")
                   .unsupported("-i -n -u -v -l -s -t -T"),
-              cp -> transfer(cp, /* isMove= */ false)),
+              cp -> new FileTransfer(cp, /* isMove= */ false).run()),
           FileCall.tool(
               "mv",
               "move files",
               "SOURCE... TARGET",
               Options.gnu("mv").flags("-f --force").unsupported("-i -n -u -v -t -T"),
-              mv -> transfer(mv, /* isMove= */ true)));
+              mv -> new FileTransfer(mv, /* isMove= */ true).run()));
 
   private FileChanges() {}
 
@@ -123,90 +118,5 @@ final class FileChanges {
         mkdir.requiredOperands(),
         "create directory",
         path -> mkdir.files().createDirectory(mkdir.call(), path, mkdir.args().has("-p")));
-  }
-
-  private static Turn transfer(FileCall tool, boolean isMove) throws OptionException {
-    List<String> operands = tool.args().operands();
-    if (operands.size() < 2) {
-      throw tool.args().error("missing file operand");
-    }
-    String target = operands.get(operands.size() - 1);
-    if (operands.size() > 2 && !isDirectory(tool, target)) {
-      throw tool.args().error("target '" + target + "' is not a directory");
-    }
-    List<String> sources = operands.subList(0, operands.size() - 1);
-    if (!isMove) {
-      return tool.each(sources, "copy", path -> transfer(tool, path, target, /* isMove= */ false));
-    }
-    return new Removal(tool, sources, "moved")
-        .refusal()
-        .orElseGet(() -> move(tool, sources, target));
-  }
-
-  /** Removes the sources that it has copied, even if others fail. */
-  private static Turn move(FileCall mv, List<String> sources, String target) {
-    List<String> copied = new ArrayList<>();
-    FileCall.Action copy =
-        path ->
-            transfer(mv, path, target, /* isMove= */ true)
-                .andThen(
-                    answer -> {
-                      if (answer.exitCode() == 0) {
-                        copied.add(path);
-                      }
-                      return Turn.done(answer);
-                    });
-    return Steps.<Supplier<Turn>>each(
-        List.of(() -> mv.each(sources, "move", copy), () -> new Removal(mv, copied, "moved").run()),
-        Supplier::get);
-  }
-
-  /** Copies a file or tree to a path, or into it if it is a directory. */
-  private static Turn transfer(FileCall tool, String path, String target, boolean isMove)
-      throws FileException {
-    VirtualFile source = tool.get(path);
-    String destination =
-        VirtualFiles.resolve(
-            tool.call(), isDirectory(tool, target) ? target + "/" + source.name() : target);
-    if (source.isDirectory() && !isMove && !tool.args().has("-r")) {
-      throw new FileException("Is a directory; use -r");
-    }
-    if (VirtualFiles.isWithin(destination, source.path())) {
-      throw new FileException("the target is the source, or inside it");
-    }
-    if (tool.belongsToFault(source.path())) {
-      throw FileException.unsupported("this file can only be emptied or deleted");
-    }
-    return copy(tool, source, destination);
-  }
-
-  private static boolean isDirectory(FileCall tool, String path) {
-    return tool.files().find(tool.call(), path).filter(VirtualFile::isDirectory).isPresent();
-  }
-
-  private static Turn copy(FileCall tool, VirtualFile source, String destination)
-      throws FileException {
-    Map<String, VirtualFile> copies = new LinkedHashMap<>();
-    for (VirtualFile file : tool.files().walk(tool.call(), source.path())) {
-      copies.put(destination + file.path().substring(source.path().length()), file);
-    }
-    Optional<String> data = tool.os().map(os -> os.storage().dataDirectory());
-    boolean isServerData = data.isPresent() && VirtualFiles.isWithin(source.path(), data.get());
-    String note =
-        isServerData
-            ? tool.call().tool()
-                + ": the server's data is simulated; it cannot be restored from this copy"
-            : "";
-    return tool.each(
-            List.copyOf(copies.keySet()),
-            "create",
-            path -> {
-              VirtualFile file = Objects.requireNonNull(copies.get(path));
-              if (!file.isDirectory()) {
-                return tool.files().write(tool.call(), path, file.content().get(), false);
-              }
-              return tool.files().createDirectory(tool.call(), path, /* withParents= */ true);
-            })
-        .andThen(answer -> Turn.done(ShellAnswer.failure(0, note).then(answer)));
   }
 }

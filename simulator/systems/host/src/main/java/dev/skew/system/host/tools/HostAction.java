@@ -25,6 +25,30 @@ public interface HostAction extends Fault {
 
   record Truncate(String path) implements HostAction {}
 
+  /** Gives a file another path, or a copy there. */
+  interface Transfer extends HostAction {
+    String path();
+
+    String to();
+
+    /** Whether a path is absolute, normalized, on a disk, and fit for a command. */
+    static boolean isTarget(String path) {
+      return path.length() <= 200
+          && path.matches("(/(?!\\.\\.?(/|$))[\\w.-]+)+")
+          && !path.matches("/(dev|proc|sys|run)(/.*)?");
+    }
+  }
+
+  record Move(String path, String to) implements Transfer {}
+
+  /** A copy only takes space, so a drill does not count it as a change. */
+  record Copy(String path, String to, boolean keepsTime) implements Transfer {
+    @Override
+    public boolean isTelemetryOnly() {
+      return true;
+    }
+  }
+
   record FreeDisk() implements HostAction {}
 
   record ResetNic() implements HostAction {}

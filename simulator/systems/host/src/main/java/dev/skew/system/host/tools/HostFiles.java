@@ -13,6 +13,7 @@ import dev.skew.rehearse.shell.Turn;
 import dev.skew.rehearse.shell.VirtualFile;
 import dev.skew.rehearse.simulation.Cluster;
 import dev.skew.world.host.Filesystem;
+import dev.skew.world.host.HostFile;
 import dev.skew.world.host.OperatingSystem;
 import dev.skew.world.node.DiskUsage;
 import dev.skew.world.topology.NodeId;
@@ -24,7 +25,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The files that take space on a node. Deleting or emptying those of a fault repairs it. */
+/**
+ * The files that take space on a node. Deleting, emptying or moving those of a fault repairs it.
+ */
 record HostFiles(Hosts hosts) implements FileSource {
   /** Files that would configure a real host. Earlier sources handle those that are simulated. */
   private static final String UNREAD_SETTINGS =
@@ -52,20 +55,38 @@ record HostFiles(Hosts hosts) implements FileSource {
       files.add(log(host, each.path(), entry -> entry.identifier().equals(os.unit()), format));
     }
     for (DiskUsage each : os.storage().files()) {
-      // An entry can represent many files, and is then a directory without a listing.
-      boolean isFile = each.files() == 1 && each.path().matches(".*(/db|\\.[^/]+)");
-      String owner = ownerOf(each, os);
-      Supplier<String> content = () -> each.bytes() == 0 ? "" : VirtualFile.NO_CONTENT;
-      files.add(new VirtualFile(each.path(), !isFile, owner, now, each::bytes, content));
+      files.add(
+          os.storage()
+              .find(each.path())
+              .map(file -> ofHost(file, os, now))
+              .orElseGet(() -> ofServerOrSystem(each, os, now)));
     }
     return files;
   }
 
-  private static String ownerOf(DiskUsage usage, OperatingSystem os) {
-    if (usage.path().startsWith(os.storage().dataDirectory())) {
-      return os.unit();
-    }
-    return belongsToFault(os, usage.path()) ? "app" : "root";
+  private VirtualFile ofHost(HostFile file, OperatingSystem os, long now) {
+    long ageNanos = hosts.premises().nowNanos() - file.writtenNanos();
+    // The true date stays the same, whatever has happened to the host's clock since then.
+    long modified = ageNanos == 0 ? now : hosts.premises().dateNanos(null) - ageNanos;
+    String owner =
+        switch (file.kind()) {
+          case ARCHIVE, FILLER -> os.unit();
+          case LOG, SPOOL -> "app";
+        };
+    return sized(file.usage(), file.isDirectory(), owner, modified);
+  }
+
+  private static VirtualFile ofServerOrSystem(DiskUsage usage, OperatingSystem os, long now) {
+    // An entry can represent many files, and is then a directory without a listing.
+    boolean isFile = usage.files() == 1 && usage.path().matches(".*(/db|\\.[^/]+)");
+    String owner = usage.path().startsWith(os.storage().dataDirectory()) ? os.unit() : "root";
+    return sized(usage, !isFile, owner, now);
+  }
+
+  private static VirtualFile sized(
+      DiskUsage usage, boolean isDirectory, String owner, long modifiedNanos) {
+    Supplier<String> content = () -> usage.bytes() == 0 ? "" : VirtualFile.NO_CONTENT;
+    return new VirtualFile(usage.path(), isDirectory, owner, modifiedNanos, usage::bytes, content);
   }
 
   private VirtualFile log(
@@ -88,7 +109,7 @@ record HostFiles(Hosts hosts) implements FileSource {
     }
     Node node = new Node(hosts, host, call);
     if (!isAppend && belongsToFault(node.os(), path)) {
-      if (path.startsWith("/var/spool/")) {
+      if (node.os().storage().find(path).filter(HostFile::isDirectory).isPresent()) {
         throw new FileException("Is a directory");
       }
       return Optional.of(freeSpace(node, path, new HostAction.Truncate(path)));
@@ -96,7 +117,7 @@ record HostFiles(Hosts hosts) implements FileSource {
     if (path.matches(UNREAD_SETTINGS)) {
       throw FileException.unsupported("no simulated program reads this file");
     }
-    Filesystem filesystem = DiskTools.filesystemOf(node.os(), path);
+    Filesystem filesystem = node.os().storage().filesystemOf(path);
     if (!text.isEmpty()
         && !call.isRoot()
         && !path.startsWith("/dev/")
@@ -124,9 +145,7 @@ record HostFiles(Hosts hosts) implements FileSource {
   }
 
   static boolean belongsToFault(OperatingSystem os, String path) {
-    return isFiller(os, path)
-        || os.storage().isArchive(path)
-        || os.neighbors().stream().anyMatch(each -> each.owns(path));
+    return os.storage().find(path).isPresent();
   }
 
   private static boolean isFiller(OperatingSystem os, String path) {

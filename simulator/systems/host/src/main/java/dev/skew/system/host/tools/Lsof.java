@@ -149,7 +149,7 @@ record Lsof(Node node, Arguments args) {
     List<Open> files = new ArrayList<>();
     Neighbor writer = neighbor(node, task).orElse(null);
     if (writer != null && writer.hasLog()) {
-      String log = writer.agent().path() + (writer.file().isEmpty() ? " (deleted)" : "");
+      String log = writer.path() + (writer.file().isEmpty() ? " (deleted)" : "");
       files.add(new Open(task, 3, "REG", Long.toString(writer.diskBytes()), log));
     }
     for (Sockets.Listener each : Sockets.listeners(node)) {

@@ -142,8 +142,18 @@ final class Removal {
         throw e;
       }
       List<String> paths = entries.stream().map(each -> tool.displayPath(path, each)).toList();
-      return tool.each(paths, "remove", this::delete);
+      return tool.each(paths, "remove", this::delete).andThen(answer -> deleteIfOwn(file, answer));
     }
+  }
+
+  /** A directory of the session can hold files of the host, which have to go first. */
+  private Turn deleteIfOwn(VirtualFile directory, ShellAnswer emptied) {
+    if (emptied.exitCode() != 0 || !tool.files().isOwn(tool.call(), directory.path())) {
+      return Turn.done(emptied);
+    }
+    return tool.each(
+            List.of(directory.path()), "remove", path -> tool.files().remove(tool.call(), path))
+        .andThen(answer -> Turn.done(emptied.then(answer)));
   }
 
   private Turn report(String path, ShellAnswer answer) {
