@@ -119,6 +119,7 @@ nginxTest(
     await page.reload();
     await click(page, "Continue your drill", "link");
     await focusTerminal(page);
+    await screen(page).getByText(`noted ${node}`).waitFor();
     await enter(page, "echo reloaded $node", `reloaded ${node}`);
 
     await skew.kill();

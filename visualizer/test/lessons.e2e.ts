@@ -80,7 +80,11 @@ test("a learner errs, goes back, returns later and finishes a lesson", async ({ 
   await button(page, "Undo it: go back to step 1").click();
   await screen(page).getByText(/^42/).waitFor({ state: "detached" });
   await focusTerminal(page);
-  await enter(page, "sleep 40; echo $((6 * 7))", /^42/);
+  await enter(page, "n=$((n + 1)); sleep 40; echo $((6 * 7))", /^42/);
+  await page.reload();
+  await screen(page).getByText(/^42/).waitFor();
+  await focusTerminal(page);
+  await enter(page, "echo ran $n time", "ran 1 time");
   await button(page, "Go back…").click();
   await page.getByRole("menuitem", { name: "1. Find the leader" }).click();
   await screen(page).getByText(/^42/).waitFor({ state: "detached" });

@@ -14,6 +14,7 @@ const key = (scope: TokenScope | "person" | `drill ${string}`) =>
   `skew${basePath()} token ${scope}`;
 
 let isProxySignIn = false;
+let account = "";
 
 export function tokenFor(scope: TokenScope): string | undefined {
   return sessionStorage.getItem(key(scope)) ?? undefined;
@@ -90,6 +91,16 @@ export function forgetSignInToken(): void {
 /** Records whether a proxy identifies the user, for which it may need the Authorization header. */
 export function setProxySignIn(isUsed: boolean): void {
   isProxySignIn = isUsed;
+}
+
+/** Records who is signed in, and in which role; empty for a guest. */
+export function setAccount(description: string): void {
+  account = description;
+}
+
+/** Text that differs between people and between roles in a sandbox, however they have signed in. */
+export function identityWith(sandboxToken: string | undefined): string {
+  return JSON.stringify([account, sandboxToken]);
 }
 
 /** The headers that identify the user, and their role in a sandbox. */

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect } from "react";
 import { useLocation } from "wouter";
 import { useClock, useSandbox } from "../state/sandbox";
 import DrillView from "../views/drill/drill-view";
-import { forgetShell, shellOf } from "../views/drill/shell";
+import { rewindShell, shellOf } from "../views/drill/shell";
 import { useLessonStatus } from "../views/lesson/lesson";
 import { LessonPanel } from "../views/lesson/lesson-panel";
 import { ErrorMessage } from "../widgets/error-message";
@@ -40,11 +40,11 @@ export default function LessonWorkspace(props: {
 
   useEffect(() => {
     if (rewinds !== props.rewinds) {
-      forgetShell(id);
+      rewindShell(id, details, rewinds);
       void queries.resetQueries({ queryKey: [id] });
       onRewound(rewinds);
     }
-  }, [id, onRewound, props.rewinds, queries, rewinds]);
+  }, [details, id, onRewound, props.rewinds, queries, rewinds]);
 
   if (!status) {
     return error && <ErrorMessage problem={error} retry={refetch} />;

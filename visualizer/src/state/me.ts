@@ -1,7 +1,7 @@
 import { useQuery } from "@tanstack/react-query";
 import { callApi, type Schema } from "../api/client";
 import { Problem } from "../api/problem";
-import { forgetSignInToken, setProxySignIn, signInToken } from "../api/tokens";
+import { forgetSignInToken, setAccount, setProxySignIn, signInToken } from "../api/tokens";
 
 export type Me = Schema<"Me">;
 
@@ -21,11 +21,13 @@ async function identify(): Promise<Identity> {
   try {
     const me = await callApi("/api/me");
     setProxySignIn(me.via === "proxy");
+    setAccount(`${me.role} ${me.name ?? ""}`);
     return { me };
   } catch (failure) {
     if (!(failure instanceof Problem) || ![401, 403].includes(failure.status)) {
       throw failure;
     }
+    setAccount("");
     setProxySignIn(failure.status === 403);
     if (failure.status === 403) {
       return { refusal: failure.message };

@@ -11,8 +11,22 @@ const CLEAR = "\x1b[H\x1b[2J";
 
 const STYLES = { out: "", err: "\x1b[31m", notice: "\x1b[1m", page: "\x1b[1;31m" } as const;
 
-/** A terminal emulator that shows output and, below it, the line being edited. */
-export function openScreen() {
+/** Text that stays on the screen, unlike the line being edited. */
+export interface ScreenText {
+  readonly text: string;
+  readonly style: keyof typeof STYLES;
+}
+
+/**
+ * A terminal emulator that shows output and, below it, the line being edited.
+ *
+ * @param earlier the output with which it starts
+ * @param onPrinted receives all further output
+ */
+export function openScreen(
+  earlier: readonly ScreenText[],
+  onPrinted: (printed: ScreenText) => void,
+) {
   const element = document.createElement("div");
   element.className = styles.terminal ?? "";
   const terminal = new Terminal({
@@ -47,7 +61,7 @@ export function openScreen() {
     if (below !== undefined) {
       write(`${up(below)}\r\x1b[J`);
     } else if (!isAtLineStart) {
-      write("\n");
+      print("\n");
     }
     below = undefined;
     isAtLineStart = true;
@@ -74,10 +88,16 @@ export function openScreen() {
   const commit = (prompt: string, line: Line, mark = "") => {
     draw(prompt, { ...line, cursor: line.text.length, placeholder: 0 });
     write(`${mark}\n`);
+    onPrinted({ text: `${prompt}${line.text}${mark}\n`, style: "out" });
     below = undefined;
   };
 
   const print = (text: string, style: keyof typeof STYLES = "out") => {
+    show({ text, style });
+    onPrinted({ text, style });
+  };
+
+  const show = ({ text, style }: ScreenText) => {
     // Logs and stored values are data: they must not move the cursor or change the terminal.
     const shown = text
       .split(CLEAR)
@@ -118,6 +138,7 @@ export function openScreen() {
     fit.fit();
   };
 
+  earlier.forEach(show);
   return { element, terminal, freshLine, draw, commit, print, announce, adapt, dispose };
 }
 

@@ -1,9 +1,11 @@
 // @vitest-environment jsdom
 import { Terminal } from "@xterm/xterm";
 import { expect, it, vi } from "vitest";
-import { forgetShell, shellOf } from "./shell";
+import { identityWith } from "../../api/tokens";
+import { rewindShell, shellOf } from "./shell";
+import { ShellMemory } from "./shell-memory";
 
-it("disposes of a forgotten terminal and runs none of its waiting commands", async () => {
+it("disposes of a rewound terminal and runs none of its waiting commands", async () => {
   const fetched = vi
     .spyOn(globalThis, "fetch")
     .mockImplementation(() => Promise.resolve(Response.json({ prompt: "$ " })));
@@ -13,11 +15,31 @@ it("disposes of a forgotten terminal and runs none of its waiting commands", asy
   shell.type("wait");
   vi.useFakeTimers();
 
-  forgetShell("lesson");
+  rewindShell("lesson", { path: { id: "lesson" } }, 1);
   await vi.runAllTimersAsync();
   vi.useRealTimers();
 
   expect(dispose).toHaveBeenCalledOnce();
   expect(fetched).toHaveBeenCalledOnce();
+  vi.restoreAllMocks();
+});
+
+it("follows a command after a reload instead of sending it again", async () => {
+  const left = new ShellMemory("reloaded", identityWith(undefined));
+  left.addOutput({ text: "$ sleep 60; echo done\n", style: "out" });
+  left.setRunning(true);
+  await Promise.resolve();
+  const reply = { prompt: "$ ", chunks: [{ stream: "out", text: "finished\n" }] };
+  const fetched = vi
+    .spyOn(globalThis, "fetch")
+    .mockImplementation(() => Promise.resolve(Response.json(reply)));
+
+  const { memory } = shellOf("reloaded", { path: { id: "reloaded" } });
+  await vi.waitUntil(() => !memory.isRunning);
+
+  expect(memory.printed.map(({ text }) => text).join("")).toMatch(/^\$ sleep 60.*finished\n$/s);
+  expect(fetched.mock.calls.filter(([, request]) => request?.method === "POST")).toEqual([
+    [expect.stringMatching(/shell\/continue$/), expect.anything()],
+  ]);
   vi.restoreAllMocks();
 });

@@ -1,8 +1,10 @@
 import { callApi, type RequestDetails, type Schema } from "../../api/client";
 import { isOutage, retryDuringOutage } from "../../api/outage";
 import type { Problem } from "../../api/problem";
+import { identityWith } from "../../api/tokens";
 import { stopwatch } from "../../base/time";
 import { complete, EMPTY, insert, type Line, press, prefilled } from "./line";
+import { ShellMemory } from "./shell-memory";
 import { openScreen } from "./screen";
 import { beginSearch, match, refine, type Search, searchPrompt } from "./search";
 
@@ -18,17 +20,32 @@ interface Running {
 
 const shells = new Map<string, Shell>();
 
-/** The shell of this tab in a sandbox. */
+/** The shell of this tab in a sandbox. Another person or role gets another one. */
 export function shellOf(id: string, details: RequestDetails): Shell {
-  const shell = shells.get(id) ?? new Shell(id, details);
+  const owner = identityWith(details.token);
+  const known = shells.get(id);
+  if (known?.memory.owner === owner) {
+    return known;
+  }
+  known?.dispose();
+  const shell = new Shell(new ShellMemory(id, owner), details);
   shells.set(id, shell);
   return shell;
 }
 
-/** Discards the terminal of a sandbox whose past has changed. Its command history stays. */
-export function forgetShell(id: string): void {
-  shells.get(id)?.dispose();
-  shells.delete(id);
+/**
+ * Discards the terminal of a sandbox whose past has changed. Its command history stays.
+ *
+ * @param rewinds how often the sandbox has been rewound; a terminal that began after that is kept
+ */
+export function rewindShell(id: string, details: RequestDetails, rewinds: number): void {
+  const shell = shells.get(id);
+  const memory = shell?.memory ?? new ShellMemory(id, identityWith(details.token));
+  if (memory.rewinds !== rewinds) {
+    shell?.dispose();
+    shells.delete(id);
+    memory.rewind(rewinds);
+  }
 }
 
 /**
@@ -37,8 +54,7 @@ export function forgetShell(id: string): void {
  * survives lost connections.
  */
 class Shell {
-  private readonly screen = openScreen();
-  private readonly memory: ReturnType<typeof loadSession>;
+  private readonly screen: ReturnType<typeof openScreen>;
   private readonly details: RequestDetails;
   private prompt = "";
   private line = EMPTY;
@@ -49,23 +65,28 @@ class Shell {
   private typedAhead: string[] = [];
   /** The command of a button that was pressed while another one ran. */
   private queued: string | undefined;
-  private noticesSeen = 0;
   private isPolling = false;
   private isOver = false;
 
-  readonly element = this.screen.element;
+  readonly memory: ShellMemory;
+  readonly element: HTMLElement;
   /** Adapts the size and colors to the page. */
-  readonly adapt = this.screen.adapt;
+  readonly adapt: () => void;
 
-  constructor(id: string, details: RequestDetails) {
+  constructor(memory: ShellMemory, details: RequestDetails) {
     this.details = details;
-    this.memory = loadSession(id);
+    this.memory = memory;
+    this.screen = openScreen(memory.printed, (printed) => {
+      memory.addOutput(printed);
+    });
+    this.element = this.screen.element;
+    this.adapt = this.screen.adapt;
     const { terminal } = this.screen;
     terminal.onData((key) => {
       this.onKey(key);
     });
     terminal.attachCustomKeyEventHandler((event) => !this.isForBrowser(event));
-    void this.run([""]);
+    void (memory.isRunning ? this.rejoin() : this.run([""]));
   }
 
   /** Inserts a line at the prompt without running it. */
@@ -110,6 +131,7 @@ class Shell {
   /** Frees the terminal, and cancels the running command and those that wait for it. */
   dispose(): void {
     this.isOver = true;
+    this.memory.close();
     if (this.running) {
       this.interrupt();
     }
@@ -203,10 +225,8 @@ class Shell {
   }
 
   /** Sends lines one at a time. The server reports whether a command is incomplete. */
-  private async run(lines: readonly string[]): Promise<void> {
-    const running = { text: lines.join("\n"), isInterrupted: false };
-    this.running = running;
-    try {
+  private run(lines: readonly string[]): Promise<void> {
+    return this.occupy(lines.join("\n"), async (running) => {
       for (const line of lines) {
         const command = [...this.pendingLines, line];
         this.pendingLines = [];
@@ -216,11 +236,32 @@ class Shell {
           this.pendingLines = command;
         }
       }
+    });
+  }
+
+  /** Follows the command that was running when the page was left, without sending it again. */
+  private rejoin(): Promise<void> {
+    this.screen.announce(
+      "The page was reloaded during this command. Some output may be missing.",
+      "notice",
+    );
+    return this.occupy(this.memory.history.at(-1) ?? "", async (running) => {
+      await this.follow(await this.resume(running), running);
+    });
+  }
+
+  /** Holds back keys and buttons until some work has ended. */
+  private async occupy(text: string, work: (running: Running) => Promise<void>): Promise<void> {
+    const running = { text, isInterrupted: false };
+    this.running = running;
+    try {
+      await work(running);
     } catch (failure) {
       this.screen.announce((failure as Problem).message, "err");
     }
 
     this.running = undefined;
+    this.memory.setRunning(false);
     this.draw();
     void this.announce();
     const { queued, typedAhead: keys } = this;
@@ -244,34 +285,48 @@ class Shell {
   /** Never sends a line twice, because it may have run even if its reply was lost. */
   private async send(line: string, running: Running) {
     const { details, memory } = this;
-    const { session } = memory;
-    const resume = () => {
-      const body = { session, interrupt: running.isInterrupted };
-      return callApi("/api/sandboxes/{id}/shell/continue", { ...details, body }, "post");
-    };
-    const recover = (failure: unknown) => {
-      if (!isOutage(failure)) {
-        throw failure;
-      }
-      this.screen.announce(failure.message, "err");
-      this.screen.announce("The command may not have finished. Check before you repeat it.", "err");
-      return this.retry(resume, running);
-    };
-    const first = { ...details, body: { line, session, interactive: true } };
-    let reply = await callApi("/api/sandboxes/{id}/shell", first, "post").catch(recover);
+    const first = { ...details, body: { line, session: memory.session, interactive: true } };
+    memory.setRunning(line.trim() !== "");
+    const reply = await callApi("/api/sandboxes/{id}/shell", first, "post").catch(
+      (failure: unknown) => this.recover(failure, running),
+    );
     if (!reply.incomplete && line !== CTRL_C) {
-      memory.add(line);
+      memory.addLine(line);
     }
+    return this.follow(reply, running);
+  }
+
+  /** Shows the output of a command until it ends, and returns its last reply. */
+  private async follow(first: Schema<"Printed">, running: Running) {
+    let reply = first;
     this.show(reply);
     while (reply.running) {
-      reply = await resume().catch(recover);
+      reply = await this.resume(running);
       this.show(reply);
     }
     if (reply.left) {
       this.screen.print("logout\nA new session has started.\n");
-      memory.renew();
+      this.memory.renewSession();
     }
     return reply;
+  }
+
+  private resume(running: Running) {
+    return this.requestMore(running).catch((failure: unknown) => this.recover(failure, running));
+  }
+
+  private requestMore(running: Running) {
+    const body = { session: this.memory.session, interrupt: running.isInterrupted };
+    return callApi("/api/sandboxes/{id}/shell/continue", { ...this.details, body }, "post");
+  }
+
+  private recover(failure: unknown, running: Running) {
+    if (!isOutage(failure)) {
+      throw failure;
+    }
+    this.screen.announce(failure.message, "err");
+    this.screen.announce("The command may not have finished. Check before you repeat it.", "err");
+    return this.retry(() => this.requestMore(running), running);
   }
 
   private show(reply: Schema<"Printed">): void {
@@ -307,11 +362,11 @@ class Shell {
       return;
     }
     this.isPolling = true;
-    const details = { ...this.details, query: { after: String(this.noticesSeen) } };
+    const details = { ...this.details, query: { after: String(this.memory.noticesSeen) } };
     const reply = await callApi("/api/sandboxes/{id}/notices", details).catch(() => undefined);
     this.isPolling = false;
     for (const { at, kind, text } of reply?.notices ?? []) {
-      this.noticesSeen++;
+      this.memory.addNotice();
       this.isOver = kind === "end";
       this.screen.announce(
         `[${stopwatch(at, 0)}] ${kind.toUpperCase()} ${text}`,
@@ -320,32 +375,4 @@ class Shell {
       this.draw();
     }
   }
-}
-
-/** The session name and command history, stored per tab. */
-function loadSession(id: string) {
-  const key = `skew shell ${id}`;
-  const newSession = () => Math.random().toString(36).slice(2);
-  const stored = JSON.parse(sessionStorage.getItem(key) ?? "null") as {
-    session: string;
-    history: string[];
-  } | null;
-  const save = () => {
-    sessionStorage.setItem(key, JSON.stringify(memory));
-  };
-  const memory = {
-    ...(stored ?? { session: newSession(), history: [] as string[] }),
-    add: (line: string) => {
-      if (line.trim() && memory.history.at(-1) !== line) {
-        memory.history.push(line);
-        save();
-      }
-    },
-    renew: () => {
-      memory.session = newSession();
-      save();
-    },
-  };
-  save();
-  return memory;
 }
