@@ -181,7 +181,8 @@ class FileMovesIT {
     start(TWO_DISKS + "\nmodel: 6", FULL);
 
     assertThat(type("mv " + FILLER + " /var/tmp").err()).contains("only be emptied or deleted");
-    run("exit", "exit");
+    type("exit");
+    type("exit");
     assertThat(session.type("chaos host move --path " + FILLER + " --to /a --nodes etcd-1").err())
         .contains("model 7");
   }
