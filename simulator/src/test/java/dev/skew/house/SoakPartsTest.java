@@ -27,12 +27,13 @@ class SoakPartsTest {
   private static final String PINS = "FrozenModelsIT";
 
   private static final String LABS = "RealTranscriptIT";
+  private static final String COURSE = "CourseDrillsIT";
   private static final String MUTANTS = "MutantsIT";
 
   @Test
   void everySoakClassIsInExactlyOnePart() throws IOException {
     Set<String> soakClasses = soakClasses(testSources());
-    List<String> divided = List.of(PINS, LABS, MUTANTS);
+    List<String> divided = List.of(PINS, LABS, COURSE, MUTANTS);
     assertThat(soakClasses).containsAll(divided);
     soakClasses.removeAll(divided);
 
@@ -50,6 +51,12 @@ class SoakPartsTest {
                 .filter(model -> model != Model.DEFAULT)
                 .map(model -> "pins-" + model.number())
                 .toList());
+  }
+
+  @Test
+  void theSeedsOfTheCourseHaveFourParts() throws IOException {
+    assertThat(partsWith(COURSE))
+        .containsExactlyInAnyOrder("course-1", "course-2", "course-3", "course-4");
   }
 
   @Test

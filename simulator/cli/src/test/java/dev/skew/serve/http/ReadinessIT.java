@@ -83,6 +83,7 @@ class ReadinessIT {
         .isEmpty();
     assertThat(row("ada").at("/skills/0/status").asText()).isEqualTo("shown");
     assertThat(row("ada").at("/skills/0/evidence/toldUsers").asBoolean()).isTrue();
+    assertThat(row("ada").at("/skills/0/tally/passes").asInt()).isOne();
     assertThat(server.get(ada, ALL).get("people")).containsExactly(row("ada"));
     assertThat("/api/sandboxes/" + row("ada").at("/attempts/0/sandbox").asText())
         .isEqualTo(sandbox);

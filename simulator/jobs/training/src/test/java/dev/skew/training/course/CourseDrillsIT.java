@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -44,6 +46,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CourseDrillsIT {
 
   private static final int SEEDS = Integer.getInteger("skew.seeds", Soak.ENABLED ? 20 : 1);
+
+  private static final int PARTS = 4;
+  private static final Pattern PART = Pattern.compile("course-(\\d)");
 
   private static final String DRILLS =
       System.getProperty("skew.drill", Soak.ENABLED ? ".*" : "member-down|double-charges");
@@ -84,10 +89,19 @@ class CourseDrillsIT {
     }
   }
 
+  /** The soak part {@code course-2} has every fourth seed from 2. Any other run has all. */
+  private static LongStream seeds() {
+    Matcher part = PART.matcher(System.getProperty("part", ""));
+    LongStream all = LongStream.rangeClosed(1, SEEDS);
+    return part.matches()
+        ? all.filter(seed -> seed % PARTS == Long.parseLong(part.group(1)) % PARTS)
+        : all;
+  }
+
   static Stream<Case> cases() {
     return Course.standard().drills().stream()
         .filter(drill -> drill.name().matches(DRILLS))
-        .flatMap(drill -> LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> new Case(drill, seed)));
+        .flatMap(drill -> seeds().mapToObj(seed -> new Case(drill, seed)));
   }
 
   @ParameterizedTest
@@ -123,7 +137,7 @@ class CourseDrillsIT {
 
   /** Seed 3 has the cause that the script guesses. */
   static LongStream seedsOfABlindRollback() {
-    return SEEDS == 1 ? LongStream.of(3) : LongStream.rangeClosed(1, SEEDS);
+    return SEEDS == 1 ? LongStream.of(3) : seeds();
   }
 
   @ParameterizedTest
