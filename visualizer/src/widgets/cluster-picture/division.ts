@@ -67,9 +67,12 @@ function captionOf(side: Side, present: readonly Machine[], total: number): Capt
   if (side.isCutOff === undefined) {
     return { text: `${count} running`, kind: "plain" };
   }
-  return side.isCutOff
-    ? { text: `${count}, cut off`, kind: "cut off" }
-    : { text: `${count}, connected`, kind: "majority" };
+  if (side.isCutOff) {
+    return { text: `${count}, cut off`, kind: "cut off" };
+  }
+  // Most servers of the role are on this side, but a role can have several systems.
+  const standing = 2 * present.length > total ? "a majority" : "connected";
+  return { text: `${count}, ${standing}`, kind: "majority" };
 }
 
 /** Two sides are easy to compare, but five servers that are each alone get one caption. */

@@ -25,6 +25,9 @@ export interface Drawing {
 /** More links are too many to follow. */
 const MAX_WIRES = 72;
 
+/** A system with at most this many servers keeps its links next to a large one. */
+const SMALL_SYSTEM = 7;
+
 export function draw(scene: Scene, room: Size): Drawing {
   const facts = factsOf(scene);
   const division = divisionOf(scene);
@@ -57,18 +60,19 @@ export function draw(scene: Scene, room: Size): Drawing {
 }
 
 /**
- * The wires to draw: first the faulty ones, then those between figures with labels, then the
+ * The wires to draw: first the faulty ones, then those of small systems, then the
  * busiest. Rates count by their order of magnitude, so that the choice seldom changes.
  */
-function thin(wires: readonly Wire[], { seats }: Layout): Set<Wire> {
-  const labeled = new Set(seats.filter(({ label }) => label).map(({ figure }) => figure));
+function thin(wires: readonly Wire[], { frames }: Layout): Set<Wire> {
+  const small = frames.filter(({ system }) => system.servers.length <= SMALL_SYSTEM);
+  const inSmall = new Set(small.flatMap(({ seats }) => seats.map(({ figure }) => figure)));
   const ranked = wires.map((wire, i) => {
     const [there, back] = wire.flows;
     const traffic = Math.ceil(Math.log10(1 + there.perSecond + back.perSecond));
-    const hasLabels = labeled.has(wire.a) && labeled.has(wire.b);
+    const isSmall = inSmall.has(wire.a) && inSmall.has(wire.b);
     return {
       wire,
-      rank: 100 * Number(hasOwnFault(wire)) + 10 * Number(hasLabels) + traffic + spread(i),
+      rank: 100 * Number(hasOwnFault(wire)) + 10 * Number(isSmall) + traffic + spread(i),
     };
   });
   return new Set(

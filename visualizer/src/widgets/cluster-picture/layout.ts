@@ -3,7 +3,15 @@ import { clientsOf, type Figure, figuresOf, shownZonesOf, type System, systemsOf
 import { type Box, distance, type Size } from "./geometry";
 import { type Facts, nameOf } from "./labels";
 import { CROWDED, placeAt, ringIn } from "./ring";
-import { labelSizeOf, lineHeightOf, type Scale, SCALES, smallRadiusOf, widthOf } from "./scales";
+import {
+  figureLimitOf,
+  labelSizeOf,
+  lineHeightOf,
+  type Scale,
+  SCALES,
+  smallRadiusOf,
+  widthOf,
+} from "./scales";
 import type { Scene } from "./scene";
 import { namesZones, type Seat, seatsOf, type Subjects } from "./seats";
 
@@ -153,7 +161,7 @@ function weightOf({ servers: { length } }: System): number {
 
 function frameOf(system: System, box: Box, cast: Cast, scale: Scale): Frame | undefined {
   const { servers } = system;
-  const figures = figuresOf(system, scale.maxFigures);
+  const figures = figuresOf(system, figureLimitOf(servers.length, scale));
   const hasLabels = servers.length <= scale.maxLabeled;
   const hasZone = namesZones(cast, scale);
   const captionRows = box.width < WIDE_FRAME && servers.length > 1 ? 2 : 1;

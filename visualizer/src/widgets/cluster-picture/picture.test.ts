@@ -217,6 +217,23 @@ describe("the picture", () => {
     expect(placesOf([down, ...others], [{ name: "etcd-0", role: "leader" }])).toEqual(before);
   });
 
+  it("moves no member of a cluster that splits, although their labels grow", () => {
+    const names = ["pekko-0", "pekko-1", "pekko-2", "pekko-3", "pekko-4"];
+    const layoutOf = (clusters: string[][]) => {
+      const nodes = clusters.flatMap((members) =>
+        members.map((name, i) => {
+          const singletons = i === 0 ? ["invoicer", "coordinator"] : [];
+          const member = { status: "up", leader: i === 0, members, singletons };
+          return node(name, [], { role: "pekko", roleLabel: "Pekko", member });
+        }),
+      );
+      return drawn(sceneOf(nodes, across(names, clusters[1] ?? []).map(cut))).layout;
+    };
+    const [whole, split] = [layoutOf([names]), layoutOf([names.slice(0, 3), names.slice(3)])];
+    expect(split.seats[3]?.lines.map(({ text }) => text)).toContain("2 singletons duplicated");
+    expect(split.seats.map(({ x, y }) => [x, y])).toEqual(whole.seats.map(({ x, y }) => [x, y]));
+  });
+
   it("scrolls in a room that is too small, and draws a map without servers", () => {
     const { layout } = drawn(sceneOf(voters(5), []), { width: 40, height: 0 });
     expect(layout.seats).toHaveLength(6);

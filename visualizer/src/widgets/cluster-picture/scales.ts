@@ -37,6 +37,13 @@ export const SCALES: readonly Scale[] = [
   ),
 ];
 
+/** Once servers share figures, more than this many add little, and take room from other systems. */
+const MAX_SHARED_FIGURES = 16;
+
+export function figureLimitOf(servers: number, { maxFigures }: Scale): number {
+  return servers <= maxFigures ? maxFigures : Math.min(maxFigures, MAX_SHARED_FIGURES);
+}
+
 /** The radius of a figure without a label, and of a client. */
 export const smallRadiusOf = (scale: Scale) => Math.min(scale.radius, 17);
 

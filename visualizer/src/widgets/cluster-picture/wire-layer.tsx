@@ -99,7 +99,7 @@ function Arrow({ routes, step }: { routes: readonly Route[]; step: Step }) {
   return (
     <g className={styles.arrow}>
       <path d={pathOf(route)} fill="none" />
-      <path d="M0 0-13-5v10z" transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`} />
+      <path d="M-6 0l-13-5v10z" transform={`translate(${tip.x} ${tip.y}) rotate(${degrees})`} />
     </g>
   );
 }
