@@ -167,8 +167,8 @@ function frameOf(system: System, box: Box, cast: Cast, scale: Scale): Frame | un
   const captionRows = box.width < WIDE_FRAME && servers.length > 1 ? 2 : 1;
   const remarkRows = hasLabels ? 0 : Math.min(Math.floor(servers.length / 2), 2);
   const footHeight = CAPTION_HEIGHT * (captionRows + remarkRows) + PADDING / 2;
-  // Circles without labels would touch the title.
-  const top = TITLE_HEIGHT + (hasLabels ? 0 : PADDING);
+  // A circle without a label, or the border around a corner of a square, would touch the title.
+  const top = TITLE_HEIGHT + (hasLabels && figures.length !== 4 ? 0 : PADDING);
   const room = {
     x: box.x + PADDING,
     y: box.y + top,

@@ -53,7 +53,12 @@ export function streamsOf(routes: readonly Route[]): Stream[] {
       ),
     )
     .filter(({ count }) => count > 0)
-    .sort((a, b) => b.count - a.count || Math.ceil(b.lostRatio) - Math.ceil(a.lostRatio))
+    .sort(
+      (a, b) =>
+        b.count - a.count ||
+        Math.ceil(b.lostRatio) - Math.ceil(a.lostRatio) ||
+        a.phaseSeconds - b.phaseSeconds,
+    )
     .slice(0, MAX_STREAMS);
 }
 
