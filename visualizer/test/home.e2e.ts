@@ -54,7 +54,7 @@ test("the demo tells each step, charts its effect, and ends with what was lost",
   await narration.getByText("Some requests fail, but etcd loses no write").waitFor();
   expect(page.url()).toBe(`${sandbox}/drill?at=60`);
   expect(Number.parseFloat(await reading("Failed requests").innerText())).toBeGreaterThan(5);
-  expect(await reading("Lost writes").innerText()).toBe("0");
+  expect(await reading("Lost writes").innerText()).toBe("none found");
 
   await page.getByRole("button", { name: /Every write is answered with OK/ }).click();
   await narration.getByText("clock jumps five minutes ahead").waitFor();

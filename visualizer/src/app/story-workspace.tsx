@@ -23,6 +23,7 @@ export default function StoryWorkspace({ view }: { view: ReactNode }) {
       }),
     [steps],
   );
+  const isForWatching = !steps?.some(({ role }) => role === "response");
   const content = (
     <aside aria-label="Steps">
       {error && <ErrorMessage problem={error} retry={refetch} />}
@@ -33,7 +34,7 @@ export default function StoryWorkspace({ view }: { view: ReactNode }) {
     <StepMarkers value={markers}>
       <div className={styles.story} data-brief={view ? true : undefined}>
         <StoryNarration steps={steps ?? []} />
-        <DrillView guide={{ title: "Steps", content, view }} />
+        <DrillView guide={{ title: "Steps", content, view, isForWatching }} />
       </div>
     </StepMarkers>
   );

@@ -1,7 +1,6 @@
 import { useMemo } from "react";
-import { callApi } from "../api/client";
 import type { Seconds } from "../base/time";
-import { useLive } from "../state/queries";
+import { useEffects } from "../state/effects";
 import { useClock, useSandbox } from "../state/sandbox";
 import { useSelectedTime } from "../state/selected-time";
 import { StepMarkers } from "./chart-markers";
@@ -21,11 +20,7 @@ export function EffectCharts({ isWhole = false }: { isWhole?: boolean }) {
   const { virtualSeconds } = useClock();
   const [selected] = useSelectedTime();
   const until = isWhole ? Infinity : (selected ?? Infinity);
-  const { data, error, refetch } = useLive(
-    ["effects"],
-    (details) => callApi("/api/sandboxes/{id}/effects", details),
-    5,
-  );
+  const { data, error, refetch } = useEffects();
   const { at, effects } = useMemo(() => {
     const samples = data?.samples.filter((sample) => sample.at <= until) ?? [];
     return { at: samples.map((sample) => sample.at), effects: effectsOf(samples, isWhole) };

@@ -12,7 +12,7 @@ const readings = (count: number, isWhole = false) =>
   effectsOf(SAMPLES.slice(0, count), isWhole).map(({ title, reading }) => `${title}: ${reading}`);
 
 test("a clock is charted from when it is wrong", () => {
-  expect(readings(1)).toEqual(["Failed requests: 20 %", "Lost writes: 0"]);
+  expect(readings(1)).toEqual(["Failed requests: 20 %", "Lost writes: none found"]);
   expect(readings(2)).toContain("Clock of store-1: 5m behind");
   expect(readings(3)).toEqual([
     "Failed requests: no requests",

@@ -79,7 +79,7 @@ function losses(samples: readonly Sample[]): Effect | undefined {
   }
   return {
     title: "Lost writes",
-    reading: quantity(lost, "count"),
+    reading: lost === 0 ? "none found" : quantity(lost, "count"),
     isBad: lost > 0,
     source: "Known only to Skew's checker, not to monitoring",
     isHiddenTruth: true,

@@ -13,7 +13,7 @@ import { KeyCharts } from "./key-charts";
 import { ServiceCharts } from "./service-charts";
 
 const SERVICES = "Services";
-const USERS = "What users see";
+const USERS = "Effects on users";
 
 /**
  * The charts of the services or of one system, after the chart of the newest page. Outside drills

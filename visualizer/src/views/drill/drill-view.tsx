@@ -37,6 +37,8 @@ export interface Guide {
   readonly view: ReactNode;
   /** Whether the step takes place in the terminal, which is then open and large. */
   readonly isInTerminal?: boolean;
+  /** Whether nobody is expected to respond, so that pages show only while the terminal is open. */
+  readonly isForWatching?: boolean;
   /** A change returns to the first tab. */
   readonly step?: number;
 }
@@ -186,6 +188,8 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
   const chartPane = !guide?.view && <Charts service={service} choice={charts} />;
   // In a narrow window, the picture is legible only with the whole width beside the tabs.
   const hasChartsAside = purpose === "respondingNarrow";
+  const showsPager =
+    !guide || (charts.pages.length > 0 && (terminal.isOpen || !guide.isForWatching));
   return (
     <Layout
       purpose={purpose}
@@ -201,9 +205,7 @@ function Workspace(props: { guide: Guide | undefined; isOver: boolean; hasJustEn
       }
       belowTask={hasChartsAside ? chartPane : showsDiagnosis && <Diagnosis />}
       pager={
-        (!guide || charts.pages.length > 0) && (
-          <Pager help={openHelp} chart={openChart} isBrief={guide !== undefined} />
-        )
+        showsPager && <Pager help={openHelp} chart={openChart} isBrief={guide !== undefined} />
       }
       picture={
         guide?.view ? (

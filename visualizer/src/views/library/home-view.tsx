@@ -40,6 +40,7 @@ export default function HomeView() {
       <Jobs />
       {sandboxes && sandboxes.length > 0 && <RunningSandboxes />}
       <footer className={styles.more}>
+        <b>Looking for more?</b>
         <Link href="/scenarios">All scenarios</Link>
         <a href={absoluteUrl("/operations")}>Operations handbook</a>
         <ExampleRequest />

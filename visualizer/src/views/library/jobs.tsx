@@ -22,7 +22,7 @@ export function Jobs() {
         <Job
           icon={ICONS.pager}
           title="Train on-call engineers"
-          action={lesson ? `Next: ${lesson.title}` : "Take the course"}
+          action={lesson ? `Next lesson: ${lesson.title}` : "Take the course"}
         >
           Get paged, find the hidden fault, and learn from the debrief.
         </Job>

@@ -5,31 +5,50 @@ interface Server {
   readonly x: number;
   readonly y: number;
   readonly note?: string;
-  readonly look?: "leader" | "faulty";
+  readonly look?: "leader" | "faulty" | "client";
+  /** Whether its label is below it, and not above. */
+  readonly isLow?: boolean;
 }
 
-const CUT_OFF: Server = { name: "etcd-0", x: 60, y: 118, note: "cut off", look: "faulty" };
-const LEADER: Server = { name: "etcd-2", x: 204, y: 118, note: "new leader", look: "leader" };
+const CUT_OFF: Server = { name: "etcd-0", x: 176, y: 70, note: "cut off", look: "faulty" };
+const LEADER: Server = {
+  name: "etcd-2",
+  x: 228,
+  y: 226,
+  note: "new leader",
+  look: "leader",
+  isLow: true,
+};
 const FOLLOWERS: readonly Server[] = [
-  { name: "etcd-1", x: 338, y: 54 },
-  { name: "etcd-3", x: 338, y: 118 },
-  { name: "etcd-4", x: 338, y: 182 },
+  { name: "etcd-1", x: 272, y: 150 },
+  { name: "etcd-3", x: 124, y: 226, isLow: true },
+  { name: "etcd-4", x: 80, y: 150 },
 ];
-const AHEAD: Server = { name: "store-1", x: 525, y: 166, note: "5 min ahead", look: "faulty" };
-const REPLICAS: readonly [Server, Server] = [
-  { name: "store-0", x: 466, y: 70 },
-  { name: "store-2", x: 584, y: 70 },
-];
-const CLIENT: Server = { name: "client", x: 340, y: 284 };
+const AHEAD: Server = {
+  name: "store-1",
+  x: 570,
+  y: 210,
+  note: "clock 5 min ahead",
+  look: "faulty",
+  isLow: true,
+};
+const NEAREST: Server = { name: "store-2", x: 448, y: 210, isLow: true };
+const REPLICAS: readonly Server[] = [{ name: "store-0", x: 509, y: 100 }, NEAREST, AHEAD];
+const CLIENT: Server = { name: "client", x: 350, y: 306, look: "client", isLow: true };
 
-const LINKS: readonly (readonly [Server, Server])[] = [
-  ...FOLLOWERS.map((each) => [LEADER, each] as const),
-  ...REPLICAS.map((each) => [AHEAD, each] as const),
-  REPLICAS,
+type Link = readonly [Server, Server];
+
+const mesh = (servers: readonly Server[]) =>
+  servers.flatMap((from, i) => servers.slice(i + 1).map((to): Link => [from, to]));
+
+const LINKS: readonly Link[] = [
+  ...mesh([LEADER, ...FOLLOWERS]),
+  ...mesh(REPLICAS),
   [CLIENT, LEADER],
-  [CLIENT, AHEAD],
+  [CLIENT, NEAREST],
 ];
 
+const between = (from: number, to: number) => from + 0.45 * (to - from);
 const pathOf = (from: Server, to: Server) => `M${from.x} ${from.y}L${to.x} ${to.y}`;
 
 /** A drawing of the system that the home page offers to watch, with both of its faults. */
@@ -37,15 +56,17 @@ export function SystemPicture() {
   return (
     <svg
       className={styles.picture}
-      viewBox="0 0 640 312"
+      viewBox="0 0 640 348"
       role="img"
       aria-label="A client uses five etcd servers and three store servers. A partition cuts off one etcd server, and the clock of one store server is five minutes ahead."
     >
-      <Group x={4} width={386} title="etcd" />
-      <Group x={414} width={222} title="Store" />
-      <path className={styles.cut} d={pathOf(CUT_OFF, LEADER)} />
-      <path className={styles.partition} d="M132 62V184" />
-      <text className={styles.fault} x={132} y={52}>
+      <Group x={4} width={344} title="etcd" />
+      <Group x={364} width={272} title="store" />
+      {[LEADER, ...FOLLOWERS].map((each) => (
+        <path key={each.name} className={styles.cut} d={pathOf(CUT_OFF, each)} />
+      ))}
+      <path className={styles.partition} d="M104 60Q176 160 248 60" />
+      <text className={styles.fault} x={256} y={60}>
         Partition
       </text>
       {LINKS.map(([from, to], i) => (
@@ -53,14 +74,14 @@ export function SystemPicture() {
           <path className={styles.link} d={pathOf(from, to)} />
           <circle
             className={styles.message}
-            cx={(from.x + to.x) / 2}
-            cy={(from.y + to.y) / 2}
+            cx={between(from.x, to.x)}
+            cy={between(from.y, to.y)}
             r={3.5}
           />
         </g>
       ))}
-      {[CUT_OFF, LEADER, ...FOLLOWERS, AHEAD, ...REPLICAS, CLIENT].map((server) => (
-        <Card key={server.name} server={server} />
+      {[CUT_OFF, LEADER, ...FOLLOWERS, ...REPLICAS, CLIENT].map((server) => (
+        <Node key={server.name} server={server} />
       ))}
     </svg>
   );
@@ -69,7 +90,7 @@ export function SystemPicture() {
 function Group(props: { x: number; width: number; title: string }) {
   return (
     <g className={styles.group}>
-      <rect x={props.x} y={4} width={props.width} height={216} rx={8} />
+      <rect x={props.x} y={4} width={props.width} height={284} rx={8} />
       <text x={props.x + 12} y={24}>
         {props.title}
       </text>
@@ -77,18 +98,18 @@ function Group(props: { x: number; width: number; title: string }) {
   );
 }
 
-function Card({ server }: { server: Server }) {
-  const { name, x, y, note, look } = server;
-  const [width, height] = note === undefined ? [76, 32] : [92, 48];
+function Node({ server }: { server: Server }) {
+  const { name, x, y, note, look, isLow = false } = server;
+  const above = note === undefined ? -26 : -41;
   return (
-    <g className={styles.card} data-look={look} transform={`translate(${x} ${y})`}>
-      <rect x={-width / 2} y={-height / 2} width={width} height={height} rx={6} />
-      <text y={note === undefined ? 5 : -3}>{name}</text>
-      {note !== undefined && (
-        <text className={styles.note} y={14}>
+    <g className={styles.node} data-look={look} transform={`translate(${x} ${y})`}>
+      <circle r={look === "client" ? 14 : 19} />
+      <text y={isLow ? 35 : above}>
+        {name}
+        <tspan className={styles.note} x={0} dy={15}>
           {note}
-        </text>
-      )}
+        </tspan>
+      </text>
     </g>
   );
 }

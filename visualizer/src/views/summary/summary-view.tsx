@@ -1,5 +1,7 @@
 import { Link } from "wouter";
 import { callApi, type Schema } from "../../api/client";
+import { stopwatch } from "../../base/time";
+import { useEffects } from "../../state/effects";
 import { useOnce } from "../../state/queries";
 import { useSandbox } from "../../state/sandbox";
 import { EffectCharts } from "../../widgets/effect-charts";
@@ -36,6 +38,9 @@ export default function SummaryView() {
 
 function Summary({ summary }: { summary: Schema<"RunSummary"> }) {
   const { title, headline, harmed, takeaway, lostWrites, lostUpdates } = summary;
+  const hasLostData = lostWrites + lostUpdates > 0;
+  // Without a lost write to explain, the faults are the best answer to why.
+  const events = <Part part={summary.events} />;
   return (
     <>
       <header className={styles.result} data-harmed={harmed || undefined}>
@@ -44,20 +49,38 @@ function Summary({ summary }: { summary: Schema<"RunSummary"> }) {
         {takeaway !== undefined && <p className={styles.takeaway}>{takeaway}.</p>}
       </header>
       <div className={styles.lead}>
-        {lostWrites + lostUpdates > 0 && (
-          <LostWrite kind={lostWrites > 0 ? "lost" : "lost-update"} />
-        )}
+        {hasLostData ? <LostWrite kind={lostWrites > 0 ? "lost" : "lost-update"} /> : events}
         <NextStep lesson={summary.lesson} />
       </div>
       <div className={styles.charts}>
         <EffectCharts isWhole />
       </div>
+      <MarkerLegend />
       <div className={styles.parts}>
         <Part part={summary.losses} areNotesFirst />
-        <Part part={summary.events} />
+        {hasLostData && events}
         <Part part={summary.pages} />
       </div>
     </>
+  );
+}
+
+/** A longer legend would only repeat the list of what happened. */
+const MAX_NAMED_MARKERS = 3;
+
+function MarkerLegend() {
+  const changes = useEffects().data?.changes ?? [];
+  return (
+    changes.length > 0 &&
+    changes.length <= MAX_NAMED_MARKERS && (
+      <ul className={styles.legend} aria-label="Marked on the charts">
+        {changes.map(({ at, text }) => (
+          <li key={`${at} ${text}`}>
+            {stopwatch(at, 0)} {text}
+          </li>
+        ))}
+      </ul>
+    )
   );
 }
 

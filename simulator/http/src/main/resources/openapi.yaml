@@ -9063,7 +9063,7 @@ components:
       required: [at]
       properties:
         at: { $ref: "#/components/schemas/Seconds" }
-        failedShare: { type: number, description: "The fraction of the requests since the previous sample that failed. A request counts once it completes, at the time of its start. Absent without requests." }
+        failedShare: { type: number, description: "The fraction that failed of the requests that completed in the interval before this time. Absent without requests." }
         lostWrites: { type: integer, description: "Acknowledged writes that were lost up to this time, and have not come back. Absent if no checker follows the writes." }
         clock:
           type: object

@@ -57,7 +57,7 @@ class RunSummaryEndpointsIT {
     assertThat(samples).hasSize(36);
     assertThat(timesWith(samples, "/failedShare", 0))
         .hasSizeGreaterThan(15)
-        .allMatch(at -> at > 15 && at <= 115);
+        .allMatch(at -> at > 20 && at <= 120);
     assertThat(timesWith(samples, "/clock/offsetSeconds", 299)).hasSize(13).startsWith(120.0);
     assertThat(timesWith(samples, "/lostWrites", 0)).isNotEmpty().allMatch(at -> at > 120);
     assertThat(server.get(demo.path() + "/effects").at("/samples/47/lostWrites").asInt())

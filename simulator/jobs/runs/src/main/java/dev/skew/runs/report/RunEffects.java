@@ -1,6 +1,7 @@
 package dev.skew.runs.report;
 
 import dev.skew.kernel.SimTime;
+import dev.skew.rehearse.meter.OperationMeters;
 import dev.skew.rehearse.meter.RequestCounts;
 import dev.skew.rehearse.monitor.Monitoring;
 import dev.skew.rehearse.simulation.Cluster;
@@ -8,6 +9,8 @@ import dev.skew.rehearse.simulation.RunRequest;
 import dev.skew.world.check.LedgerListener;
 import dev.skew.world.check.LostWrite;
 import dev.skew.world.check.WriteLedger;
+import dev.skew.world.workload.Completion;
+import dev.skew.world.workload.Invocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -27,6 +30,9 @@ public final class RunEffects {
 
   private final RunOverview overview;
 
+  /** By the time of their completion. By their start, the latest would lack their timeouts. */
+  private final RequestCounts requests;
+
   /** The writes that are still lost, by the end of the step in which they were lost. */
   private final NavigableMap<Long, Long> losses = new TreeMap<>();
 
@@ -35,7 +41,7 @@ public final class RunEffects {
   /**
    * The effects at one time.
    *
-   * @param failedShare of the requests that began since the sample before; empty without any
+   * @param failedShare of the requests that completed in the interval before it; empty without any
    * @param lostWrites the total so far; empty if no checker has seen an acknowledged write
    */
   public record Sample(long atNanos, OptionalDouble failedShare, OptionalLong lostWrites) {}
@@ -43,13 +49,20 @@ public final class RunEffects {
   /** Takes alerts from a monitoring system that listens to the same run. */
   public RunEffects(RunRequest request, Monitoring monitoring) {
     this.overview = RunOverview.withoutLatencies(request, monitoring);
+    this.requests = new RequestCounts(overview.harm().stepNanos() / SimTime.MILLISECOND);
   }
 
   /** Call before the run starts. */
   public void attach(Cluster cluster) {
     overview.attach(cluster);
+    cluster.observeCompletions(this::onCompleted);
     ledgers = cluster.ledgers().judging();
     ledgers.forEach(ledger -> ledger.listen(new Losses()));
+  }
+
+  private void onCompleted(Invocation invocation, Completion completion) {
+    boolean hasFailed = !OperationMeters.isServed(invocation, completion);
+    requests.add(completion.atNanos() / SimTime.MILLISECOND, hasFailed, /* isSlow= */ false);
   }
 
   public RunOverview overview() {
@@ -68,7 +81,7 @@ public final class RunEffects {
       samples.add(
           new Sample(
               toNanos,
-              failedShare(fromNanos, toNanos),
+              failedShare(toNanos - intervalNanos, toNanos),
               hasWrites ? OptionalLong.of(lost) : OptionalLong.empty()));
     }
     return samples;
@@ -82,10 +95,7 @@ public final class RunEffects {
 
   private OptionalDouble failedShare(long fromNanos, long toNanos) {
     RequestCounts.Count count =
-        overview
-            .harm()
-            .requests()
-            .between(fromNanos / SimTime.MILLISECOND, roundedUp(toNanos) / SimTime.MILLISECOND);
+        requests.between(fromNanos / SimTime.MILLISECOND, roundedUp(toNanos) / SimTime.MILLISECOND);
     return count.total() == 0 ? OptionalDouble.empty() : OptionalDouble.of(count.failedShare());
   }
 
