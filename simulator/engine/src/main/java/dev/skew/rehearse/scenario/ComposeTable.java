@@ -25,7 +25,7 @@ final class ComposeTable {
           .required(
               "value",
               Scalars.matching(
-                  "an address such as postgres://db:5432, without a user, password or path",
+                  "an address such as http://api:8080, without a user, password or path",
                   ComposeAddress.VALUE_FORM),
               ComposeAddress::value,
               "Scheme, host and port, without a user, password or path.")

@@ -6,6 +6,7 @@ import dev.skew.rehearse.compose.Entries;
 import dev.skew.rehearse.compose.MachineSize;
 import dev.skew.rehearse.compose.ServiceGraph;
 import dev.skew.rehearse.init.InitSupport;
+import dev.skew.rehearse.init.Inventory;
 import dev.skew.rehearse.init.Notes;
 import dev.skew.rehearse.init.Platform;
 import dev.skew.rehearse.meter.Units;
@@ -35,23 +36,18 @@ final class ScenarioText {
   private static final int FAILING_SECONDS = 110;
 
   private final List<Node> order;
-  private final Map<String, String> aliases;
+  private final Nodes nodes;
   private final Load load;
   private final GraphText graph;
   private final ProbeDraft probes;
   private final List<String> incomplete;
   private final YamlWriter yaml = new YamlWriter();
 
-  ScenarioText(
-      List<Node> order,
-      Map<String, String> aliases,
-      Load load,
-      MonitoringDraft monitoring,
-      Notes notes) {
+  ScenarioText(List<Node> order, Nodes nodes, Load load, MonitoringDraft monitoring, Notes notes) {
     this.probes = monitoring.probes();
     this.incomplete = monitoring.incompleteMetrics();
     this.order = order;
-    this.aliases = aliases;
+    this.nodes = nodes;
     this.load = load;
     this.graph = new GraphText(order, load, probes, notes);
   }
@@ -60,14 +56,18 @@ final class ScenarioText {
       Optional<Platform.Layout> layout,
       List<String> zones,
       Map<String, Object> monitoringServers,
-      boolean hasDockerRestarts,
-      Optional<ComposeText> compose) {
+      Inventory inventory) {
+    Optional<ComposeText> compose =
+        inventory
+            .compose()
+            .filter(any -> layout.isEmpty())
+            .map(each -> new ComposeText(each, nodes, order));
     String name = compose.map(ComposeText::scenarioName).orElse(DEFAULT_NAME);
     yaml.source(YamlText.compact(Entries.of("name", name))).put("duration", "5m").blankLine();
     draft();
     topology(layout, zones);
     if (layout.isEmpty()) {
-      hosts(hasDockerRestarts);
+      hosts(inventory.hasDockerRestarts());
     }
     if (!monitoringServers.isEmpty()) {
       yaml.blankLine().comment("The zone of each replica of the monitoring.");
@@ -105,6 +105,7 @@ final class ScenarioText {
   }
 
   private void draft() {
+    Map<String, String> aliases = nodes.aliases();
     List<String> added =
         order.stream().filter(each -> each.isAdded).map(each -> each.name).toList();
     yaml.comment(

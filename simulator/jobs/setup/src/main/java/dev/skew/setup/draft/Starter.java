@@ -240,13 +240,8 @@ public record Starter(String scenario, String profile, DraftGraph graph, boolean
         new MonitoringPlaces(inventory, inputs.platform(), zones).settings(notes);
     DraftGraph graph = DraftGraph.of(order, nodes, corrections, inputs::relative);
     askAboutUnusedCorrections(nodes, corrected, graph, notes);
-    ScenarioText text = new ScenarioText(order, nodes.aliases(), load, monitoring, notes);
-    Optional<ComposeText> compose =
-        inventory
-            .compose()
-            .filter(any -> layout.isEmpty())
-            .map(each -> new ComposeText(each, nodes, order));
-    String scenario = text.write(layout, zones, places, inventory.hasDockerRestarts(), compose);
+    ScenarioText text = new ScenarioText(order, nodes, load, monitoring, notes);
+    String scenario = text.write(layout, zones, places, inventory);
     return new Starter(scenario, profile.text(), graph, /* isHealthy= */ true);
   }
 

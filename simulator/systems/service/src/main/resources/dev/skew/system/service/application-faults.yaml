@@ -199,6 +199,7 @@
       on: site
       story: The name ${host} no longer resolved, so no request reached ${service}. All servers were healthy.
       check: host ${host} || true
+      composeCheck: docker compose exec ${container} host ${host} || true
       repair: escalate network --service ${service} --evidence 'lookups of ${host} fail'
   drill: [dns]
   phrases: []
