@@ -118,7 +118,7 @@ record ComposeText(Inventory.Compose compose, Nodes nodes, List<Node> order) {
         isShared && component.replicas() > 1 ? component.replicas() : null,
         "dependsOn",
         all.stream()
-            .filter(each -> each != member && startsBefore(each, component))
+            .filter(each -> !each.equals(member) && startsBefore(each, component))
             .map(Member::name)
             .toList(),
         "addresses",

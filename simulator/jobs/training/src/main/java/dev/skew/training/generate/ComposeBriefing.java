@@ -13,7 +13,7 @@ record ComposeBriefing(ComposeFacts compose, Topology topology) {
   /** They are the same for every incident, so that they do not give its cause away. */
   private static final String COMMANDS =
       """
-      Use 'docker compose' with ps, logs, exec, start, stop and restart. Each container has a \
+      Use 'docker compose' with ps, logs, exec, start, stop, restart and kill. Each container has a \
       machine of its own, which 'ssh' reaches.
       There is no Compose file to edit, so kubectl stands in for a deploy: 'kubectl rollout history \
       deployment/SERVICE' lists the changes, 'kubectl rollout undo deployment/SERVICE' rolls back, \
