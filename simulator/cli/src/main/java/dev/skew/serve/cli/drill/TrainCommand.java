@@ -165,17 +165,17 @@ public final class TrainCommand extends CliCommand {
         select(
             new AttemptRequest(traineeName, name, isSurprise, seed), documents.course(), command);
     Optional<Debrief> debrief = play(training.start(request));
-    debrief.ifPresent(
-        each -> {
-          Progress progress = training.progress(traineeName);
-          new CourseText(console)
-              .debrief(
-                  each,
-                  Optional.of(Lead.NextDrill.of(documents.course(), progress)),
-                  "%s %s --seed %d".formatted(command, each.drill().name(), each.seed()));
-          console.print(documents.next(progress, commands));
-        });
+    debrief.ifPresent(each -> print(each, training.progress(traineeName), documents, commands));
     return exitCode(debrief);
+  }
+
+  private void print(
+      Debrief debrief, Progress progress, CourseDocuments documents, CourseCommands commands) {
+    String repeat =
+        "%s %s --seed %d".formatted(commands.train(), debrief.drill().name(), debrief.seed());
+    new CourseText(console)
+        .debrief(debrief, Optional.of(Lead.NextDrill.of(documents.course(), progress)), repeat);
+    console.print(documents.next(progress, commands));
   }
 
   /** The drill among the arguments, which no option may contradict. */
