@@ -2,7 +2,7 @@ import type { Page } from "playwright-core";
 import { expect } from "vitest";
 import { a11yViolations, screenshot, SOAK, test } from "./browser";
 import { clipped } from "./clipping";
-import { callApi, SERVER } from "./server";
+import { callApi } from "./server";
 
 const RESPONSE = [
   "wait",
@@ -44,7 +44,9 @@ async function inspect(page: Page, name: string): Promise<string> {
   return text.slice(0, text.indexOf("Diagnoses"));
 }
 
-test("a debrief reads the same after its sandbox is deleted, and leads on", async ({ open }) => {
+test("a debrief reads the same without its sandbox, and leads to the next drill", async ({
+  open,
+}) => {
   const trainee = `reader ${Date.now()}`;
   const { id, token } = await play(trainee);
   const looks = SOAK ? LOOKS : LOOKS.slice(0, 1);
@@ -55,15 +57,17 @@ test("a debrief reads the same after its sandbox is deleted, and leads on", asyn
     await live.close();
   }
 
-  const deleted = await fetch(`${SERVER}/api/sandboxes/${id}`, { method: "DELETE" });
   const address = `/debrief?${new URLSearchParams({ trainee, attempt: id })}`;
   for (const look of looks) {
     const stored = await open(address, look);
     texts.push(await inspect(stored, `debrief-stored-${look.width}-${look.theme}`));
+    const requests = await stored.evaluate(() =>
+      performance.getEntriesByType("resource").map(({ name }) => name),
+    );
+    expect(requests.filter((url) => url.includes("/api/sandboxes/"))).toEqual([]);
     await stored.close();
   }
 
-  expect(deleted.status).toBe(204);
   expect(new Set(texts).size).toBe(1);
   expect(texts[0]).toMatch(/Cause[^]*Advice[^]*Repaired at \d[^]*Communication[^]*<b>One member/);
 

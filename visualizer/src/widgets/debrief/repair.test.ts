@@ -1,24 +1,24 @@
 import { expect, test } from "vitest";
-import { type Fault, repairOf } from "./repair";
+import { repairOf } from "./repair";
 
-const fault = (resolved: number | null, medal: "gold" | "fail" | "none"): Fault => ({
-  began: 177.4,
-  resolved,
-  resolution: { medal, value: null, evidence: "" },
-});
+const began = 177.4;
 
-test("a repaired fault has its own time, even in a drill that failed", () => {
-  expect(repairOf(fault(560.2, "fail"), true)).toEqual({
+test("a repaired fault has its own time", () => {
+  expect(repairOf({ began, resolved: 560.2, ending: "repaired" }, true)).toEqual({
     state: "repaired",
     words: "Repaired at 9:20 (lasted 6m 23s)",
   });
 });
 
-test("a fault that healed by itself is not called repaired", () => {
-  expect(repairOf(fault(200, "none"), true).words).toBe("Ended at 3:20 (lasted 23s)");
+test("a fault is called repaired only if its score says so", () => {
+  const ended = "Ended at 3:20 (lasted 23s)";
+  expect(repairOf({ began, resolved: 200, ending: "healed" }, true).words).toBe(ended);
+  expect(repairOf({ began, resolved: 200 }, true).words).toBe(ended);
+  expect(repairOf({ began, resolved: null, ending: "healed" }, true).words).toBe("Ends by itself");
 });
 
 test("an open fault can still be resolved until the drill ends", () => {
-  expect(repairOf(fault(null, "fail"), false).words).toBe("Not resolved yet");
-  expect(repairOf(fault(null, "fail"), true).words).toBe("Not resolved");
+  const open = { began, resolved: null, ending: "unresolved" } as const;
+  expect(repairOf(open, false).words).toBe("Not resolved yet");
+  expect(repairOf(open, true).words).toBe("Not resolved");
 });

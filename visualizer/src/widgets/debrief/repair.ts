@@ -10,14 +10,16 @@ export interface Repair {
 
 /** What became of one fault, and when. */
 export function repairOf(fault: Fault, isOver: boolean): Repair {
-  const { began = 0, resolved, resolution } = fault;
-  if (typeof resolved !== "number") {
-    return { state: "open", words: isOver ? "Not resolved" : "Not resolved yet" };
+  const { began = 0, resolved, ending } = fault;
+  if (typeof resolved !== "number" || ending === "unresolved") {
+    return ending === "healed"
+      ? { state: "ended", words: "Ends by itself" }
+      : { state: "open", words: isOver ? "Not resolved" : "Not resolved yet" };
   }
   const lasted = duration(Math.floor(resolved) - Math.floor(began));
   const when = `at ${stopwatch(resolved, 0)} (lasted ${lasted})`;
-  // A fault that heals by itself earns no medal for its resolution.
-  return resolution?.medal === "none"
-    ? { state: "ended", words: `Ended ${when}` }
-    : { state: "repaired", words: `Repaired ${when}` };
+  // A score of 1.2.0 or earlier does not say whether the responders ended the fault.
+  return ending === "repaired"
+    ? { state: "repaired", words: `Repaired ${when}` }
+    : { state: "ended", words: `Ended ${when}` };
 }
