@@ -47,10 +47,23 @@ test("a trainee plays a course drill and appears in the overview", async ({ open
   await row.getByRole("button", { name: /^no update / }).waitFor();
   await screenshot(page, "course-readiness");
   expect(await a11yViolations(page)).toEqual([]);
-  await row.getByRole("button", { name: /^shown \d{4}-/ }).click();
+  await row.getByRole("button", { name: /^shown (gold|silver|bronze) × 1 1 of 1 passed \d{4}-/ }).click();
   await page.getByRole("dialog").getByText("shown: quorum").waitFor();
   await page.getByRole("dialog").getByRole("link", { name: "Open debrief" }).click();
   await page.getByText("Time to resolve").waitFor();
+});
+
+test("the only main action is the next step of the path", async ({ open }) => {
+  const page = await open("/course");
+  const mainActions = page.locator("main [data-variant=filled]");
+  const first = page.getByRole("listitem").filter({ hasText: "Read a page and a dashboard" });
+
+  await page.getByText("Your next lesson").waitFor();
+  expect(await mainActions.allInnerTexts()).toEqual(["Open this lesson"]);
+
+  await first.getByRole("button", { name: "Checkouts fail" }).click();
+  await page.getByRole("heading", { name: "Checkouts fail" }).waitFor();
+  expect(await mainActions.allInnerTexts()).toEqual(["Start this drill"]);
 });
 
 soakTest("a surprise drill is anonymous, and its terminal has the usual keys", async ({ open }) => {

@@ -8,6 +8,7 @@ import { useMyName } from "../../state/my-name";
 import { StartButton } from "../../widgets/attempt-button";
 import { MyName } from "../../widgets/my-name";
 import { type Course, type Progress, withHelp } from "./course";
+import { Meter } from "./meter";
 import styles from "./path.module.css";
 import { StepCard } from "./step-card";
 import { OtherDrills, Path } from "./step-lists";
@@ -34,7 +35,7 @@ export function PathTab({ course }: { course: Course }) {
       <div className={styles.side}>
         <section className={styles.progress} aria-label="Your progress">
           <MyName label="Trainee" />
-          <div role="status" className="dim">
+          <div role="status" className={styles.counts}>
             {trainee === ""
               ? "Enter your name to keep your progress."
               : (error?.message ?? <Counts course={course} progress={progress} />)}
@@ -55,18 +56,19 @@ export function PathTab({ course }: { course: Course }) {
 function Counts({ course, progress }: { course: Course; progress: Progress | undefined }) {
   const drills = allDrills(course);
   const finished = course.lessons.filter((each) => hasFinished(progress, each)).length;
+  const passed = progress?.passed ?? 0;
   const gameDays = progress?.gameDays ?? 0;
   return (
     <>
       {course.lessons.length > 0 && (
-        <p>
+        <Meter done={finished} total={course.lessons.length}>
           {finished} of {course.lessons.length} lessons finished
-        </p>
+        </Meter>
       )}
-      <p>
-        {progress?.passed ?? 0} of {drills.length} drills passed{withHelp(progress, drills)}
+      <Meter done={passed} total={drills.length}>
+        {passed} of {drills.length} drills passed{withHelp(progress, drills)}
         {gameDays > 0 && `, ${plural(gameDays, "game day")}`}
-      </p>
+      </Meter>
     </>
   );
 }

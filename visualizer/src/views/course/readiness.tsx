@@ -42,8 +42,8 @@ export function ReadinessTab() {
         <SkillMatrix report={report} selected={person} />
         <Legend report={report} />
       </Panel>
-      <Advice person={person} />
       <Attempts report={report} person={person} />
+      <Advice person={person} />
     </div>
   );
 }
@@ -106,7 +106,7 @@ function Advice({ person }: { person: Person }) {
           {person.next.map(({ skill, drill, reason }, index) => (
             <tr key={skill}>
               <th scope="row">
-                {skill} {index === 0 && <b className={styles.next}>Next</b>}
+                {skill} {index === 0 && <b className={styles.next}>First</b>}
               </th>
               <td>
                 <Link href={`/course?drill=${encodeURIComponent(drill)}`}>{titleOf(drill)}</Link>

@@ -1,9 +1,9 @@
 import { Link } from "wouter";
 import type { Schema } from "../../api/client";
-import { plural } from "../../base/plural";
 import type { Readiness } from "../../state/readiness";
 import { Medal } from "../../widgets/medal";
 import { AttemptButton, statusOf } from "./attempt-details";
+import { Meter } from "./meter";
 import styles from "./skill-matrix.module.css";
 
 type Person = Schema<"PersonReadiness">;
@@ -36,9 +36,9 @@ export function SkillMatrix({ report, selected }: { report: Readiness; selected:
                 >
                   {person.trainee}
                 </Link>
-                <div className="dim">
+                <Meter done={person.shown} total={report.skills.length}>
                   {person.shown} of {report.skills.length} shown
-                </div>
+                </Meter>
               </th>
               {person.skills.map((standing) => (
                 <td key={standing.skill} data-status={standing.status}>
@@ -48,8 +48,30 @@ export function SkillMatrix({ report, selected }: { report: Readiness; selected:
             </tr>
           ))}
         </tbody>
+        {report.people.length > 1 && <Coverage report={report} />}
       </table>
     </div>
+  );
+}
+
+/** How many people have shown each skill. */
+function Coverage({ report: { skills, people } }: { report: Readiness }) {
+  return (
+    <tfoot>
+      <tr>
+        <th scope="row">Shown by</th>
+        {skills.map(({ name }, index) => {
+          const count = people.filter((each) => each.skills[index]?.status === "shown").length;
+          return (
+            <td key={name}>
+              <Meter done={count} total={people.length}>
+                {count} of {people.length} people
+              </Meter>
+            </td>
+          );
+        })}
+      </tr>
+    </tfoot>
   );
 }
 
@@ -64,11 +86,11 @@ function Evidence({ report, standing }: { report: Readiness; standing: Standing 
       <b className={styles.status}>{words}</b>{" "}
       {MEDALS.filter((medal) => tally[medal] > 0).map((medal) => (
         <span key={medal} className={styles.line}>
-          {tally[medal]} <Medal medal={medal} />{" "}
+          <Medal medal={medal} /> × {tally[medal]}{" "}
         </span>
       ))}
       <span className={`${styles.line} dim`}>
-        {tally.passes} of {plural(tally.attempts, "attempt")} passed
+        {tally.passes} of {tally.attempts} passed
       </span>{" "}
       <span className={`${styles.line} dim`}>{evidence.ended.slice(0, 10)}</span>
     </AttemptButton>

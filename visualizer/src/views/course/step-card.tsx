@@ -1,4 +1,5 @@
 import { Button } from "@mantine/core";
+import { useEffect, useRef } from "react";
 import { Link } from "wouter";
 import { useUnfinishedAttempt } from "../../state/attempt";
 import { type Lesson, useLessonStart } from "../../state/lessons";
@@ -6,14 +7,21 @@ import { useMe } from "../../state/me";
 import { StartButton } from "../../widgets/attempt-button";
 import { HostButton } from "../../widgets/host-button";
 import { Paragraphs } from "../../widgets/paragraphs";
+import { useDrillTitle } from "./attempt-details";
 import styles from "./path.module.css";
-import type { Drill, Step } from "./steps";
+import { type Drill, keyOf, type Step } from "./steps";
 
 /** What a step is about, with the main action of the page. An unfinished drill takes that place. */
 export function StepCard(props: { step: Step; isNext: boolean; who: { trainee?: string } }) {
   const { step } = props;
   const running = useUnfinishedAttempt();
   const isMain = running === undefined;
+  // On a narrow screen, the card is above the lists and can be out of sight.
+  const card = useRef<HTMLElement>(null);
+  const key = keyOf(step);
+  useEffect(() => {
+    card.current?.scrollIntoView({ block: "nearest" });
+  }, [key]);
   return (
     <>
       {running && (
@@ -21,7 +29,7 @@ export function StepCard(props: { step: Step; isNext: boolean; who: { trainee?: 
           Continue your drill
         </Button>
       )}
-      <section className={styles.card} aria-label="Selected step">
+      <section ref={card} className={styles.card} aria-label="Selected step">
         <p className={styles.kind}>{props.isNext ? `Your next ${step.kind}` : step.kind}</p>
         {step.kind === "lesson" ? (
           <LessonIntroduction lesson={step.lesson} isMain={isMain} />
@@ -35,10 +43,11 @@ export function StepCard(props: { step: Step; isNext: boolean; who: { trainee?: 
 
 function LessonIntroduction({ lesson, isMain }: { lesson: Lesson; isMain: boolean }) {
   const start = useLessonStart();
+  const titleOf = useDrillTitle();
   return (
     <>
       <h2>{lesson.title}</h2>
-      <p>{lesson.summary}</p>
+      <Paragraphs text={lesson.summary} />
       <div className={styles.actions}>
         <Button
           size="xs"
@@ -52,7 +61,10 @@ function LessonIntroduction({ lesson, isMain }: { lesson: Lesson; isMain: boolea
         </Button>
         {start.error && <span role="alert">{start.error.message}</span>}
       </div>
-      <p className="dim">A lesson goes at your own pace, and has no score.</p>
+      <p className="dim">
+        A lesson goes at your own pace, and has no score.
+        {lesson.drill !== undefined && ` Its drill is "${titleOf(lesson.drill)}".`}
+      </p>
     </>
   );
 }
@@ -74,11 +86,12 @@ function Briefing(props: { drill: Drill; who: { trainee?: string }; isMain: bool
           </HostButton>
         )}
       </div>
-      <p className="dim">
+      <details className="dim">
+        <summary>How a drill is scored</summary>
         A drill pages you in real time. For gold, submit the correct diagnosis within 5 minutes of
         the page and restore the system within 10, without a wrong claim, data loss or harm. An exam
         allows 2 minutes for the first diagnosis, and no hints.
-      </p>
+      </details>
     </>
   );
 }

@@ -27,11 +27,16 @@ export function Path(view: View) {
     course.lessons.length > 0 && (
       <section>
         <h2>Your path</h2>
+        <div className={`${styles.captions} dim`} aria-hidden>
+          <span>Learn it in a lesson</span>
+          <span>Practice it in a drill</span>
+        </div>
         <ol className={styles.path}>
           {course.lessons.map((lesson, index) => {
             const drill = drillStep(course, lesson.drill);
+            const last: Step = drill ?? { kind: "lesson", lesson };
             return (
-              <li key={lesson.name}>
+              <li key={lesson.name} data-done={isDone(last, view.progress)}>
                 <span className={styles.number} aria-hidden>
                   {index + 1}
                 </span>
@@ -84,7 +89,6 @@ function StepButton({ step, view }: { step: Step; view: View }) {
       type="button"
       className={styles.step}
       aria-pressed={keyOf(step) === keyOf(view.shown)}
-      data-done={isDone(step, view.progress)}
       onClick={() => {
         view.select(step);
       }}
@@ -94,7 +98,7 @@ function StepButton({ step, view }: { step: Step; view: View }) {
       </span>
       {keyOf(step) === keyOf(view.next) && <b className={styles.next}>Next</b>}
       {step.kind === "lesson" && isDone(step, view.progress) && (
-        <span className="dim">finished</span>
+        <span className={styles.finished}>✓ finished</span>
       )}
       {result && (
         <span className={styles.result}>
