@@ -47,7 +47,9 @@ test("a trainee plays a course drill and appears in the overview", async ({ open
   await row.getByRole("button", { name: /^no update / }).waitFor();
   await screenshot(page, "course-readiness");
   expect(await a11yViolations(page)).toEqual([]);
-  await row.getByRole("button", { name: /^shown (gold|silver|bronze) × 1 1 of 1 passed \d{4}-/ }).click();
+  await row
+    .getByRole("button", { name: /^shown (gold|silver|bronze) × 1 1 of 1 passed \d{4}-/ })
+    .click();
   await page.getByRole("dialog").getByText("shown: quorum").waitFor();
   await page.getByRole("dialog").getByRole("link", { name: "Open debrief" }).click();
   await page.getByText("Time to resolve").waitFor();

@@ -87,10 +87,10 @@ function Briefing(props: { drill: Drill; who: { trainee?: string }; isMain: bool
         )}
       </div>
       <details className="dim">
-        <summary>How a drill is scored</summary>
-        A drill pages you in real time. For gold, submit the correct diagnosis within 5 minutes of
-        the page and restore the system within 10, without a wrong claim, data loss or harm. An exam
-        allows 2 minutes for the first diagnosis, and no hints.
+        <summary>How a drill is scored</summary>A drill pages you in real time. For gold, submit the
+        correct diagnosis within 5 minutes of the page and restore the system within 10, without a
+        wrong claim, data loss or harm. An exam allows 2 minutes for the first diagnosis, and no
+        hints.
       </details>
     </>
   );
