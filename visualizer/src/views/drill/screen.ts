@@ -112,7 +112,13 @@ export function openScreen(
   /** Prints prose on lines of its own, wrapped between words. */
   const announce = (text: string, style: keyof typeof STYLES) => {
     freshLine();
-    print(text.replace(new RegExp(`(.{1,${terminal.cols - 1}})(?: +|$)`, "g"), "$1\n"), style);
+    print(wrap(text, terminal.cols), style);
+  };
+
+  /** Announces trouble with the connection. It is not kept, because a reload causes it too. */
+  const warn = (text: string, style: keyof typeof STYLES) => {
+    freshLine();
+    show({ text: wrap(text, terminal.cols), style });
   };
 
   const adapt = () => {
@@ -139,7 +145,11 @@ export function openScreen(
   };
 
   earlier.forEach(show);
-  return { element, terminal, freshLine, draw, commit, print, announce, adapt, dispose };
+  return { element, terminal, freshLine, draw, commit, print, announce, warn, adapt, dispose };
+}
+
+function wrap(text: string, columns: number): string {
+  return text.replace(new RegExp(`(.{1,${columns - 1}})(?: +|$)`, "g"), "$1\n");
 }
 
 function up(rows: number): string {

@@ -24,6 +24,22 @@ it("disposes of a rewound terminal and runs none of its waiting commands", async
   vi.restoreAllMocks();
 });
 
+it("keeps no complaint about the requests that a reload breaks off", async () => {
+  const fetched = vi
+    .spyOn(globalThis, "fetch")
+    .mockImplementation((_, request) =>
+      request?.method === "POST" && fetched.mock.calls.length < 3
+        ? Promise.reject(new TypeError("Failed to fetch"))
+        : Promise.resolve(Response.json({ prompt: "$ ", chunks: [{ stream: "out", text: "up" }] })),
+    );
+
+  const { memory } = shellOf("broken", { path: { id: "broken" } });
+  await vi.waitUntil(() => memory.printed.some(({ text }) => text.includes("up")));
+
+  expect(memory.printed.filter(({ style }) => style === "err")).toEqual([]);
+  vi.restoreAllMocks();
+});
+
 it("follows a command after a reload instead of sending it again", async () => {
   const left = new ShellMemory("reloaded", identityWith(undefined));
   left.addOutput({ text: "$ sleep 60; echo done\n", style: "out" });

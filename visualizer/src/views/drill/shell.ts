@@ -277,7 +277,7 @@ class Shell {
 
   private retry<Reply>(request: () => Promise<Reply>, running: Running): Promise<Reply> {
     const onWait = () => {
-      this.screen.announce("Waiting for the server. Press Ctrl-C to cancel.", "notice");
+      this.screen.warn("Waiting for the server. Press Ctrl-C to cancel.", "notice");
     };
     return retryDuringOutage(request, onWait, () => running.isInterrupted);
   }
@@ -324,8 +324,8 @@ class Shell {
     if (!isOutage(failure)) {
       throw failure;
     }
-    this.screen.announce(failure.message, "err");
-    this.screen.announce("The command may not have finished. Check before you repeat it.", "err");
+    this.screen.warn(failure.message, "err");
+    this.screen.warn("The command may not have finished. Check before you repeat it.", "err");
     return this.retry(() => this.requestMore(running), running);
   }
 
