@@ -62,7 +62,8 @@ public final class Rehearsals implements Reference {
     Boolean passes = forecasts.get(situation);
     if (passes == null) {
       try (SingleUserShell sandbox = open(run.commands(), run.nowNanos())) {
-        passes = new Rehearsal(lesson, sandbox, state, this::of).passesByWaiting();
+        Reference withoutForecasts = step -> of(step); // A failed wait looks for slips itself.
+        passes = new Rehearsal(lesson, sandbox, state, withoutForecasts).passesByWaiting();
       }
       if (forecasts.size() >= MAX_FORECASTS) {
         forecasts.clear();
