@@ -335,7 +335,7 @@ public final class VirtualFiles {
             .anyMatch(alias -> (resolved + "/").startsWith("/var/lib/" + alias + "/"));
     return isServerDirectory
             || resolved.matches(
-                "/(proc|sys|etc|run|lib|var/log)/.+|/var/lib/(chrony|kubelet|containerd|docker)(/.*)?")
+                "/(proc|sys|etc|run|lib|var/log)/.+|/var/lib/(chrony|ntp|kubelet|containerd|docker)(/.*)?")
         ? new FileException("No such file or directory (Skew simulates only some system files)")
         : FileException.notFound();
   }

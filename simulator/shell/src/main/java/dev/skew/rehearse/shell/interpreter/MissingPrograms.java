@@ -24,7 +24,6 @@ final class MissingPrograms {
       tcpdump tshark iperf iperf3 tracepath fping: ping or mtr
       crictl docker ctr nerdctl podman helm k9s stern kubectx kubens: kubectl
       sntp ntpdig hwclock: chronyc makestep or ntpdate
-      ntpstat: timedatectl
       logrotate: truncate
       shutdown poweroff halt: reboot
       yq: jq, with -o json

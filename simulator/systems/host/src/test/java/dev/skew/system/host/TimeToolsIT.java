@@ -29,6 +29,20 @@ class TimeToolsIT {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"ntpd", "chrony"})
+  void ntpstatReportsTheSourceUntilTheDaemonStops(String daemon) throws ScenarioException {
+    try (TimeSession session = new TimeSession("daemon: " + daemon)) {
+      assertThat(session.ssh("ntpstat"))
+          .containsPattern("^synchronised to NTP server \\([\\d.]+\\) at stratum \\d\n")
+          .containsPattern("within \\d{1,3} ms\n   polling server every \\d+ s\n$");
+
+      session.ssh("sudo systemctl stop ntp");
+
+      assertThat(session.type("ssh mysql-0 ntpstat").exitCode()).isEqualTo(2);
+    }
+  }
+
   @Test
   void inModelOneNtpdateFailsWhileTheDaemonIsStopped() throws ScenarioException {
     try (TimeSession session = new TimeSession(1, "daemon: ntpd")) {

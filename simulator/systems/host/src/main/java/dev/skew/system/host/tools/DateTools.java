@@ -49,6 +49,12 @@ final class DateTools {
               Ntpq.OPTIONS,
               (node, args) -> new Ntpq(node).run(args)),
           timeTool(
+              "ntpstat",
+              "show whether a node's time daemon is synchronized",
+              "ssh NODE ntpstat\n",
+              Options.gnu("ntpstat").unsupported("-m -4 -6"),
+              (node, args) -> new Ntpstat(node).run()),
+          timeTool(
               "chronyc",
               "show and control a node's time daemon",
               """

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /** The files below {@code /proc} and {@code /sys}, and those in {@code /etc} that name hosts. */
 record KernelFiles(Hosts hosts) implements FileSource {
 
+  private static final String CLOCK_SOURCE = "/sys/devices/system/clocksource/clocksource0/";
+
   private static final String OS_RELEASE =
       """
     PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
@@ -46,6 +48,8 @@ record KernelFiles(Hosts hosts) implements FileSource {
     if (host != null) {
       OperatingSystem os = hosts.premises().operatingSystem(host);
       addProc(files, os);
+      files.put(CLOCK_SOURCE + "available_clocksource", () -> "tsc\n");
+      files.put(CLOCK_SOURCE + "current_clocksource", () -> "tsc\n");
       interfaceValues(os.network())
           .forEach(
               (name, value) -> files.put("/sys/class/net/eth0/" + name, () -> value.get() + "\n"));
