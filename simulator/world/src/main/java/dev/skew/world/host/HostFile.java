@@ -17,6 +17,8 @@ public record HostFile(DiskUsage usage, Kind kind, String origin, long writtenNa
     ARCHIVE,
     /** The file with which a fault has filled the disk. */
     FILLER,
+    /** A copy of a file of the server, which cannot use it. */
+    DATA,
     LOG,
     /** A directory of small files. */
     SPOOL

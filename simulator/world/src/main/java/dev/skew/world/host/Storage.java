@@ -144,6 +144,18 @@ public final class Storage {
         .or(() -> archive(path));
   }
 
+  /** The file at a path as the source of a copy, which can also be one of the server. */
+  public Optional<HostFile> findOriginal(String path) {
+    return find(path)
+        .or(
+            () ->
+                software.diskUsage().stream()
+                    .map(this::inDataDirectory)
+                    .filter(each -> each.path().equals(path) && each.files() == 1)
+                    .findFirst()
+                    .map(each -> new HostFile(each, HostFile.Kind.DATA, path, nowNanos())));
+  }
+
   /** The file with which {@code chaos node disk --fault full} has filled the data filesystem. */
   public Optional<DiskUsage> filler() {
     if (!isFilled()) {

@@ -13,6 +13,7 @@ import dev.skew.world.fault.spi.Flag;
 import dev.skew.world.host.FileMoves;
 import dev.skew.world.host.HostFile;
 import dev.skew.world.host.OperatingSystem;
+import dev.skew.world.host.Storage;
 import dev.skew.world.topology.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,7 @@ final class FileActions {
   private static Optional<Reason> refuse(ActiveFault<? extends Transfer> active, NodeId node) {
     Transfer action = active.fault();
     OperatingSystem host = HostFaults.host(active, node);
-    Optional<HostFile> source = host.storage().find(action.path());
+    Optional<HostFile> source = findSource(active, node);
     if (source.isEmpty()) {
       return Optional.of(HostReason.NO_SUCH_FILE.with(node, action.path()));
     }
@@ -110,7 +111,15 @@ final class FileActions {
   }
 
   private static HostFile source(ActiveFault<? extends Transfer> active, NodeId node) {
-    return HostFaults.host(active, node).storage().find(active.fault().path()).orElseThrow();
+    return findSource(active, node).orElseThrow();
+  }
+
+  /** Only its system knows what the loss of a server's file does, so that can only be copied. */
+  private static Optional<HostFile> findSource(
+      ActiveFault<? extends Transfer> active, NodeId node) {
+    Storage storage = HostFaults.host(active, node).storage();
+    String path = active.fault().path();
+    return active.fault() instanceof Move ? storage.find(path) : storage.findOriginal(path);
   }
 
   private static String target(String text) {

@@ -141,6 +141,19 @@ class FileMovesIT {
   }
 
   @Test
+  void aFileOfTheServerCanBeCopiedButMovingItIsDamage() {
+    start(TWO_DISKS, GROWING);
+    String database = DATA + "/member/snap/db";
+
+    run("cp " + database + " /var/tmp");
+    assertThat(number("stat -c %s /var/tmp/db")).isEqualTo(number("stat -c %s " + database));
+    assertThat(session.events(DamageEvent.class)).isEmpty();
+
+    assertThat(type("mv " + database + " /tmp").exitCode()).isEqualTo(1);
+    assertThat(session.events(DamageEvent.class)).singleElement().matches(DamageEvent::isSerious);
+  }
+
+  @Test
   void aDirectoryOfTheSessionCanHoldTheFile() {
     start(TWO_DISKS, FULL);
     long before = available("/");
@@ -166,6 +179,7 @@ class FileMovesIT {
           mv backup.tar .           | mv: 'backup.tar' and './backup.tar' are the same file
           mv backup.tar backup.tar x | mv: target 'x': No such file or directory
           mv backup.tar "/tmp/a b"  | Operation not supported
+          mkdir /tmp/d; mv /tmp/d /no/d | mv: cannot move '/tmp/d' to '/no/d': No such file or directory
           mv backup.tar /dev/null   | Operation not supported
           mv backup.tar /etc/hostname | not support
           """)

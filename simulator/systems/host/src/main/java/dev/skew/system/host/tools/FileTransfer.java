@@ -83,7 +83,12 @@ record FileTransfer(FileCall tool, boolean isMove) {
     Turn copies =
         Steps.each(
             tool.files().walk(tool.call(), path),
-            file -> copy(file, tool.displayPath(path, file), destination + below(source, file)));
+            file ->
+                copy(
+                    file,
+                    tool.displayPath(path, file),
+                    destination + below(source, file),
+                    file.path().equals(source.path())));
     return copies.andThen(answer -> Turn.done(note.then(answer)));
   }
 
@@ -123,20 +128,29 @@ record FileTransfer(FileCall tool, boolean isMove) {
     return ShellAnswer.failure(0, isServerData ? tool.call().tool() + note : "");
   }
 
-  private Turn copy(VirtualFile file, String path, String destination) {
+  private Turn copy(VirtualFile file, String path, String destination, boolean isOperand) {
     try {
       if (!file.isDirectory() && destination.endsWith("/")) {
         throw new FileException("Not a directory");
       }
-      if (tool.belongsToFault(file.path()) && hostMovesFiles()) {
+      if (hostMovesFiles()
+          && (tool.belongsToFault(file.path()) || (isOperand && isSizedData(file, destination)))) {
         return onHost(file, destination);
       }
       return file.isDirectory()
-          ? tool.files().createDirectory(tool.call(), destination, /* withParents= */ true)
+          ? tool.files()
+              .createDirectory(tool.call(), destination, /* withParents= */ exists(destination))
           : copyText(file, destination);
     } catch (FileException e) {
       return cannotWrite(path, destination, e);
     }
+  }
+
+  /** Whether it is a file of the server, such as an old log, whose copy can take its space. */
+  private boolean isSizedData(VirtualFile file, String destination) {
+    return !file.isDirectory()
+        && HostAction.Transfer.isTarget(VirtualFiles.resolve(tool.call(), destination))
+        && tool.os().flatMap(os -> os.storage().findOriginal(file.path())).isPresent();
   }
 
   private Turn copyText(VirtualFile file, String destination) throws FileException {
@@ -162,7 +176,7 @@ record FileTransfer(FileCall tool, boolean isMove) {
     Optional<Turn> refusal =
         tool.belongsToFault(target) ? Optional.empty() : tool.files().vacate(tool.call(), target);
     Fault action =
-        isMove
+        isMove && tool.belongsToFault(file.path())
             ? new HostAction.Move(file.path(), target)
             : new HostAction.Copy(file.path(), target, keepsTime());
     ChaosLine line = ChaosLine.chaos(action).on(Objects.requireNonNull(tool.call().host()));

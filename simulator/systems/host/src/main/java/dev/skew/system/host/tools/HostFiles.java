@@ -70,7 +70,7 @@ record HostFiles(Hosts hosts) implements FileSource {
     long modified = ageNanos == 0 ? now : hosts.premises().dateNanos(null) - ageNanos;
     String owner =
         switch (file.kind()) {
-          case ARCHIVE, FILLER -> os.unit();
+          case ARCHIVE, FILLER, DATA -> os.unit();
           case LOG, SPOOL -> "app";
         };
     return sized(file.usage(), file.isDirectory(), owner, modified);

@@ -148,12 +148,15 @@ final class Removal {
 
   /** A directory of the session can hold files of the host, which have to go first. */
   private Turn deleteIfOwn(VirtualFile directory, ShellAnswer emptied) {
-    if (emptied.exitCode() != 0 || !tool.files().isOwn(tool.call(), directory.path())) {
-      return Turn.done(emptied);
-    }
-    return tool.each(
-            List.of(directory.path()), "remove", path -> tool.files().remove(tool.call(), path))
-        .andThen(answer -> Turn.done(emptied.then(answer)));
+    FileCall.Action remove =
+        path ->
+            tool.files().isOwn(tool.call(), path) && tool.files().list(tool.call(), path).isEmpty()
+                ? tool.files().remove(tool.call(), path)
+                : Turn.print("");
+    return emptied.exitCode() != 0
+        ? Turn.done(emptied)
+        : tool.each(List.of(directory.path()), "remove", remove)
+            .andThen(answer -> Turn.done(emptied.then(answer)));
   }
 
   private Turn report(String path, ShellAnswer answer) {
