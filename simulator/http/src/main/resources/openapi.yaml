@@ -8235,7 +8235,7 @@ components:
     UpdateVerdict:
       type: string
       description: Whether the status updates of a drill count, or why they do not. It is the first of these values that any update has. Absent before model 7.
-      enum: [wrong-impact, wrong-status, counts, unmeasured, late, overdue, early, incomplete, missing]
+      enum: [wrong-impact, wrong-status, guessed, counts, unmeasured, late, overdue, early, incomplete, missing]
     ReadinessStatus:
       type: string
       description: Only `shown` counts. The report's `statuses` explain each value.

@@ -99,7 +99,8 @@ class LessonEndpointsIT {
             .piped(
                 "date\nback\ndate\nnext\nchaos node crash --nodes etcd-1\nwait\nanswer etcd-1\nnext\nanswer b\nnext\n")
             .type("learn", "--server", url, "--token", server.person("stayer", "trainee"));
-    assertThat(played.out()).contains("stayer has finished 1 of 1 lessons");
+    assertThat(played.out())
+        .contains("stayer has passed 0 of 1 drills and finished 1 of 1 lessons");
     assertThat(server.get(TOKEN, "/api/people/" + LEARNER + "/export").get("lessons")).hasSize(1);
 
     server.call(TOKEN, "DELETE /api/people/" + LEARNER, "");

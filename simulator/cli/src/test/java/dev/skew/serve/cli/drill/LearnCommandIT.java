@@ -67,8 +67,8 @@ class LearnCommandIT {
             "Not quite.",
             "b) They can.",
             "Count again.",
-            " orders-fail",
-            "finished 1 of 1 lessons");
+            "finished 1 of 1 lessons",
+            " orders-fail");
     assertThat(played.exitCode()).isZero();
     assertThat(learn().out()).contains("[x] small");
     assertThat(Terminal.real().type("learn", "--list", "--progress", progress).out())

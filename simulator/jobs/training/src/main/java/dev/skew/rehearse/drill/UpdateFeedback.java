@@ -93,7 +93,7 @@ record UpdateFeedback(
     }
     Optional<UserImpact> measured = impactAt.apply(atNanos);
     if (measured.isEmpty()) {
-      return "The true impact is not known: too few requests were measured.";
+      return "Too few requests were measured, or too few failed, to give one level.";
     }
     UserImpact impact = measured.get();
     String figures =
@@ -101,7 +101,7 @@ record UpdateFeedback(
             .formatted(Math.round(100.0 * impact.failed() / impact.total()), impact.seconds());
     long recoveredNanos = recoveredNanos(atNanos);
     if (impact.level() == UserImpact.Level.NONE && recoveredNanos > atNanos && mayHarmUnseen) {
-      return "The true impact is not known: %s, but the fault was unresolved, and stale answers or delayed work fail no request."
+      return "Measured: none (%s). Users may still have met stale answers or delayed work."
           .formatted(figures);
     }
     if (impact.level() != UserImpact.Level.NONE && isServedAfter(atNanos)) {

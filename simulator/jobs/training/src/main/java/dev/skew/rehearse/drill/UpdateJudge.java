@@ -62,12 +62,27 @@ record UpdateJudge(UpdateFeedback truth, Scoring scoring, Optional<Long> pageNan
     for (Remark update : updates) {
       UpdateFacts facts = Objects.requireNonNullElse(update.facts(), UpdateFacts.NONE);
       UpdateVerdict verdict = verdictOn(facts, update.atNanos(), lastCounted);
+      if (verdict == UpdateVerdict.COUNTS && completesAGuess(update, updates)) {
+        verdict = UpdateVerdict.GUESSED;
+      }
       verdicts.add(verdict);
       if (verdict == UpdateVerdict.COUNTS) {
         lastCounted = Optional.of(facts);
       }
     }
     return verdicts;
+  }
+
+  /** As an outage begins, each impact can be an honest reading, but all three together are not. */
+  private boolean completesAGuess(Remark update, List<Remark> updates) {
+    long at = update.atNanos();
+    long levels =
+        updates.stream()
+            .filter(each -> each.atNanos() <= at && each.atNanos() >= at - WRITING_NANOS)
+            .flatMap(each -> Optional.ofNullable(each.facts()).map(UpdateFacts::impact).stream())
+            .distinct()
+            .count();
+    return levels == UserImpact.Level.values().length && at < truth.recoveredNanos(at);
   }
 
   private UpdateVerdict verdictOn(UpdateFacts facts, long at, Optional<UpdateFacts> lastCounted) {

@@ -11,6 +11,7 @@ import java.util.Locale;
 public enum UpdateVerdict implements Keyword {
   WRONG_IMPACT("stated an impact that disagreed with the measured one"),
   WRONG_STATUS("stated a status that the response had not reached"),
+  GUESSED("was one of several that stated every impact within a minute"),
   COUNTS("was timely and agreed with the measurements"),
   UNMEASURED("came when too few requests were measured to check its impact"),
   LATE("came after the recovery, or over %d minutes after the page".formatted(UpdateJudge.MINUTES)),
@@ -41,7 +42,7 @@ public enum UpdateVerdict implements Keyword {
 
   /** Whether the update has misinformed users. */
   public boolean isUntrue() {
-    return this == WRONG_IMPACT || this == WRONG_STATUS;
+    return this == WRONG_IMPACT || this == WRONG_STATUS || this == GUESSED;
   }
 
   /** The verdict on a drill, as a sentence. */

@@ -16,10 +16,11 @@ record VisibleImpact(double lowest, double highest, boolean lookedHealthy) {
   private static final int WINDOW_SECONDS = RecoveryTracker.second(HiddenFault.STABLE_NANOS);
   private static final int STEP_SECONDS = 5;
 
-  /** Dashboards average over a minute, and trail the system by a scrape and an evaluation. */
+  /** Dashboards average over a minute. */
   private static final int AVERAGE_SECONDS = 60;
 
-  private static final int LAG_SECONDS = 30;
+  /** The first errors are new series, whose rate needs two scrapes. Then someone must read it. */
+  private static final int LAG_SECONDS = 60;
 
   /** The requests of users in the seconds from one time to another. */
   interface Requests {

@@ -135,7 +135,7 @@ final class Coach {
     String remedy =
         switch (verdict) {
           case COUNTS, MISSING -> "";
-          case WRONG_IMPACT -> "Check how many requests fail before you post one.";
+          case WRONG_IMPACT, GUESSED -> "Check how many requests fail before you post one.";
           case WRONG_STATUS ->
               "Say investigating until you know the cause, and identified until you act.";
           case LATE, OVERDUE, EARLY, UNMEASURED ->

@@ -84,7 +84,7 @@ class CommunicationTest {
     "--impact major --status resolved, false"
   })
   void aFalseAllClearDoesNotTellUsers(String options, boolean isTold) throws Exception {
-    Score score = score(DNS_CLAIM, "90s status-update " + options + " News");
+    Score score = score(DNS_CLAIM, "125s status-update " + options + " News");
 
     Score stored = ScoreReader.read(JsonText.object(json -> ScoreJson.write(json, score)));
 

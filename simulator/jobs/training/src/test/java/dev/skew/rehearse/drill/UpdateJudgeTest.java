@@ -60,7 +60,10 @@ class UpdateJudgeTest {
     "100, 150 major investigating, COUNTS",
     "100, 150 partial investigating, WRONG_IMPACT",
     "100, 150 none investigating, WRONG_IMPACT",
-    "100, 60 partial investigating, COUNTS",
+    "100, 45 none investigating, COUNTS",
+    "100, 80 none investigating, WRONG_IMPACT",
+    "100, 80 partial investigating, COUNTS",
+    "100, 45 none investigating; 46 partial investigating; 47 major investigating, GUESSED",
     "20, 150 partial investigating, COUNTS",
     "20, 150 major investigating, WRONG_IMPACT",
     "20, 150 none investigating, WRONG_IMPACT",
@@ -99,6 +102,30 @@ class UpdateJudgeTest {
     assertThat(overdue.feedbackOn(overdue.statusUpdates().get(1)).get(0))
         .startsWith("It does not count")
         .contains("promised");
+  }
+
+  @Test
+  void noImpactIsTheOnlyTrueOneWhileAMajorityServesLinearizableReads() throws Exception {
+    String yaml =
+        """
+        name: member
+        duration: 4m
+        topology: { nodes: [{ role: etcd, count: 3 }, { role: client }] }
+        workloads:
+          - { name: config, target: consensus, open: { rate: 2/s }, mix: { linearizable: 1, write: 1 }, start: 5s }
+        timeline: [{ at: 20s, fault: chaos node crash --kind kill --nodes follower }]
+        drill: { level: 1 }
+        """;
+    PlayedDrill played = play(yaml, "", 3);
+    Communication empty = score(played, "120 major monitoring").communication();
+
+    assertThat(score(played, "120 none investigating").communication().verdict())
+        .contains(UpdateVerdict.COUNTS);
+    assertThat(score(played, "120 partial investigating").communication().verdict())
+        .contains(UpdateVerdict.WRONG_IMPACT);
+    assertThat(empty.feedbackOn(empty.statusUpdates().get(0)))
+        .anyMatch(each -> each.startsWith("It does not count"))
+        .anyMatch(each -> each.contains("Measured: none (0% of the requests"));
   }
 
   @Test
