@@ -34,13 +34,11 @@ workloads:
     stop: 230s
 
 timeline:
-  - at: 0s
-    text: "A client uses two databases: etcd on five servers, and a store on three"
   - id: partition
     at: 20s
     for: 90s
     role: fault
-    text: A partition cuts off the leader of etcd
+    text: A partition cuts off the leader of five etcd servers
     command: chaos network partition --nodes leader
   - after: partition
     when: { event: role-changed, where: { role: leader } }
@@ -51,9 +49,6 @@ timeline:
     expect:
       - { measure: write-availability, workload: config, comparator: at-most, value: 95%, end: 75s }
       - { measure: acknowledged-writes-lost, workload: config, comparator: equal, value: 0 }
-  - after: partition
-    delay: 90s
-    text: The partition heals
   - id: skew
     at: 2m
     role: fault
@@ -61,13 +56,10 @@ timeline:
     nodes: store-1
     command: systemctl stop ntp && date -s '+5 minutes'
   - after: skew
-    delay: 10s
-    text: The latest timestamp wins, so its writes hide newer ones
-    expect: { measure: causality-reversed, comparator: at-least, value: 1 }
-  - after: skew
-    delay: 30s
-    text: Every write is answered with OK, yet some are lost
+    delay: 15s
+    text: The latest timestamp wins, so newer writes get OK but are lost
     expect:
+      - { measure: causality-reversed, comparator: at-least, value: 1 }
       - { measure: write-availability, workload: profiles, comparator: equal, value: 100% }
       - { measure: acknowledged-writes-lost, workload: profiles, comparator: at-least, value: 1 }
 

@@ -36,7 +36,7 @@ test("the demo tells each step, charts its effect, and ends with what was lost",
   const reading = (title: string) => page.locator("p", { hasText: title }).locator("b");
 
   await page.getByRole("button", { name: "Watch a partition and a wrong clock" }).click();
-  await narration.getByText(/A client uses|A partition cuts/).waitFor();
+  await narration.getByText(/A partition(, an election| cuts off)/).waitFor();
   await page.getByRole("button", { name: "Skip to the end" }).click();
 
   await page.getByRole("heading", { name: "65 acknowledged writes were lost" }).waitFor();
@@ -56,7 +56,7 @@ test("the demo tells each step, charts its effect, and ends with what was lost",
   expect(Number.parseFloat(await reading("Failed requests").innerText())).toBeGreaterThan(5);
   expect(await reading("Lost writes").innerText()).toBe("none found");
 
-  await page.getByRole("button", { name: /Every write is answered with OK/ }).click();
+  await page.getByRole("button", { name: /newer writes get OK but are lost/ }).click();
   await narration.getByText("clock jumps five minutes ahead").waitFor();
   expect(await reading("Clock of store-1").innerText()).toBe("5m ahead");
   expect(await reading("Failed requests").innerText()).toBe("0 %");

@@ -173,19 +173,19 @@ soakTest("a sandbox is deleted after confirmation", async ({ open }) => {
 soakTest("a sweep finds a failing seed, which one click reproduces", async ({ open }) => {
   const created = await callApi<{ id: string }>("/api/sweeps", "", {
     scenario: await unsafeVotesScenario(),
-    firstSeed: 2,
-    lastSeed: 4,
+    firstSeed: 10,
+    lastSeed: 12,
   });
   const page = await open(`/?sweep=${created.id}`);
   await page.getByText("1 seed failed, 2 seeds passed.").waitFor();
   await page.reload();
   await page.getByText("one-leader-per-term").waitFor();
 
-  await page.getByRole("button", { name: "Reproduce seed 3" }).click();
+  await page.getByRole("button", { name: "Reproduce seed 11" }).click();
   await page.waitForURL("**/timeline");
 
   const id = idOf(page);
-  await expect.poll(() => sandbox(id)).toMatchObject({ state: "over", seed: 3 });
+  await expect.poll(() => sandbox(id)).toMatchObject({ state: "over", seed: 11 });
 });
 
 soakTest("a sweep can be started and stopped", async ({ open }) => {
@@ -240,11 +240,11 @@ soakTest("the catalog is accessible in both themes and fits a phone", async ({ o
   await sandboxAt("message-loss", 5);
   const { id } = await callApi<{ id: string }>("/api/sweeps", "", {
     scenario: await unsafeVotesScenario(),
-    firstSeed: 3,
-    lastSeed: 3,
+    firstSeed: 11,
+    lastSeed: 11,
   });
   const page = await open(`/?sweep=${id}`);
-  await page.getByRole("button", { name: "Reproduce seed 3" }).waitFor();
+  await page.getByRole("button", { name: "Reproduce seed 11" }).waitFor();
   await page.getByLabel("Speed").fill("0");
   await page
     .getByRole("button", { name: /^Actions for/ })

@@ -179,9 +179,9 @@ soakTest("steps without a postmortem are checked, and marked on a dashboard", as
   await inspect(page, "dashboards");
   await page.getByRole("link", { name: "Cluster" }).click();
   await steps(page)
-    .getByRole("button", { name: /All requests to orders fail.*0:45/ })
+    .getByRole("button", { name: /All requests to orders fail.*0:40/ })
     .click();
-  expect(page.url()).toMatch(/cluster\?at=45$/);
+  expect(page.url()).toMatch(/cluster\?at=40$/);
   await page.getByText("postgres-0").first().waitFor();
   await inspect(page, "cluster");
   await page.setViewportSize({ width: 390, height: 800 });

@@ -4,8 +4,14 @@ import { useSelectedTime } from "../state/selected-time";
 import { narrate, type Step } from "../state/story";
 import styles from "./story.module.css";
 
-/** A caption of the selected time: the latest cause, and what has followed from it. */
-export function StoryNarration({ steps }: { steps: readonly Step[] }) {
+/** A caption of the selected time: the latest cause and its effects, or at first the title. */
+export function StoryNarration({
+  title,
+  steps,
+}: {
+  title: string | undefined;
+  steps: readonly Step[];
+}) {
   const [at = Infinity] = useSelectedTime();
   const { virtualSeconds } = useClock();
   const narration = narrate(steps, Math.min(at, virtualSeconds));
@@ -16,7 +22,7 @@ export function StoryNarration({ steps }: { steps: readonly Step[] }) {
           <time>{stopwatch(narration.cause.at, 0)}</time> {narration.cause.text}
         </p>
       ) : (
-        <p className={styles.cause}>The first step is still to come</p>
+        <p className={styles.cause}>{title}</p>
       )}
       <ol className={styles.effects}>
         {narration?.effects.map(({ number, text }) => (

@@ -14,7 +14,7 @@ import styles from "./story.module.css";
  * @param props.view takes the place of the picture and the charts
  */
 export default function StoryWorkspace({ view }: { view: ReactNode }) {
-  const { steps, error, refetch } = useSteps();
+  const { title, steps, error, refetch } = useSteps();
   const markers = useMemo(
     () =>
       (steps ?? []).flatMap((step, i): Marker[] => {
@@ -33,7 +33,7 @@ export default function StoryWorkspace({ view }: { view: ReactNode }) {
   return (
     <StepMarkers value={markers}>
       <div className={styles.story} data-brief={view ? true : undefined}>
-        <StoryNarration steps={steps ?? []} />
+        <StoryNarration title={title} steps={steps ?? []} />
         <DrillView guide={{ title: "Steps", content, view, isForWatching }} />
       </div>
     </StepMarkers>

@@ -10,7 +10,7 @@ export type Step = Schema<"StoryStep">;
 /** Null unless the step has happened. */
 export const timeOf = ({ at, status }: Step) => (status === "waiting" ? null : at);
 
-/** The steps of the sandbox's scenario, for a trainer. */
+/** The title and the steps of the sandbox's scenario, for a trainer. */
 export function useSteps() {
   const { id } = useSandbox();
   const { state } = useClock();
@@ -24,7 +24,7 @@ export function useSteps() {
   useEffect(() => {
     void queries.invalidateQueries({ queryKey: [id] });
   }, [id, queries, state]);
-  return { steps: data?.steps, error, refetch };
+  return { title: data?.title, steps: data?.steps, error, refetch };
 }
 
 /** A step that has happened, with its number in the scenario. */

@@ -3001,8 +3001,9 @@ paths:
             application/json:
               schema:
                 type: object
-                required: [steps]
+                required: [title, steps]
                 properties:
+                  title: { type: string, description: The title of the scenario. }
                   steps: { type: array, items: { $ref: "#/components/schemas/StoryStep" } }
         "401": { $ref: "#/components/responses/Unauthorized" }
         "403": { $ref: "#/components/responses/Forbidden" }

@@ -12,6 +12,7 @@ import dev.skew.serve.http.routing.Endpoint;
 import dev.skew.serve.http.routing.Endpoint.Access;
 import dev.skew.serve.http.routing.HttpProblem;
 import dev.skew.serve.http.routing.Quotas;
+import dev.skew.serve.http.scenario.ScenarioTitle;
 import dev.skew.serve.sandbox.AlertHandling;
 import dev.skew.serve.sandbox.InheritedHistory;
 import dev.skew.serve.sandbox.Pace;
@@ -52,8 +53,11 @@ public record StoryEndpoints(SandboxFactory factory, Executor blocking) {
     List<String> left = call.sandbox().plan().omission().steps();
     return call.respondFromRun(
         (json, run) ->
-            json.putObjects(
-                "steps", steps(run), (out, step) -> write(out, step, outcome(step, run, left))));
+            json.put("title", ScenarioTitle.of(run.monitoring().scenario()))
+                .putObjects(
+                    "steps",
+                    steps(run),
+                    (out, step) -> write(out, step, outcome(step, run, left))));
   }
 
   private static List<StepState> steps(SandboxRun run) {
