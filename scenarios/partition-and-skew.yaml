@@ -45,14 +45,14 @@ timeline:
     text: The other four are a majority, so they elect a new leader
   - after: partition
     delay: 15s
-    text: Some requests fail, but etcd loses no write
+    text: Until it heals, some requests fail, but etcd loses no write
     expect:
       - { measure: write-availability, workload: config, comparator: at-most, value: 95%, end: 75s }
       - { measure: acknowledged-writes-lost, workload: config, comparator: equal, value: 0 }
   - id: skew
     at: 2m
     role: fault
-    text: One store server's clock jumps five minutes ahead
+    text: In a second database, a clock jumps five minutes ahead
     nodes: store-1
     command: systemctl stop ntp && date -s '+5 minutes'
   - after: skew

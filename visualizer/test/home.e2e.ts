@@ -51,7 +51,7 @@ test("the demo tells each step, charts its effect, and ends with what was lost",
   await page.getByRole("region", { name: "Sequence diagram" }).waitFor();
 
   await page.goto(`${sandbox}?at=60`);
-  await narration.getByText("Some requests fail, but etcd loses no write").waitFor();
+  await narration.getByText("some requests fail, but etcd loses no write").waitFor();
   expect(page.url()).toBe(`${sandbox}/drill?at=60`);
   expect(Number.parseFloat(await reading("Failed requests").innerText())).toBeGreaterThan(5);
   expect(await reading("Lost writes").innerText()).toBe("none found");

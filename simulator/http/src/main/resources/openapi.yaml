@@ -2957,7 +2957,7 @@ paths:
                   samples: { type: array, items: { $ref: "#/components/schemas/EffectSample" } }
                   changes:
                     type: array
-                    description: The first 50 faults and operator actions.
+                    description: The first 50 faults, ends of faults and operator actions.
                     items:
                       type: object
                       required: [at, text]

@@ -64,7 +64,7 @@ class RunSummaryEndpointsIT {
         .isEqualTo(65);
     assertThat(server.get(demo.path() + "/effects").get("changes").findValues("at"))
         .extracting(JsonNode::asInt)
-        .containsExactly(20, 120);
+        .containsExactly(20, 110, 120);
     assertThat(summary.get("headline").asText()).isEqualTo("65 acknowledged writes were lost");
     assertThat(summary.at("/losses/notes/0").asText()).startsWith("Lost writes: 65 of the 1,094");
     assertThat(summary.at("/losses/rows/0/text").asText()).startsWith("10.2 % of requests failed");

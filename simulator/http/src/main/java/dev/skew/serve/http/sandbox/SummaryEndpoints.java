@@ -5,6 +5,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scene.SceneNode;
 import dev.skew.rehearse.simulation.DataLoss;
 import dev.skew.rehearse.simulation.Report;
+import dev.skew.runs.report.InjectedFault;
 import dev.skew.runs.report.OverviewSections;
 import dev.skew.runs.report.RunAccount;
 import dev.skew.runs.report.RunEffects;
@@ -26,6 +27,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Endpoints that say what a run does to its users: over time, and as a summary at its end. */
@@ -42,7 +44,7 @@ public record SummaryEndpoints(Course course) {
   /** The effects at one time, with the server whose clock is furthest from the true time. */
   private record Moment(RunEffects.Sample sample, Optional<SceneNode> worstClock) {}
 
-  /** A fault or an operator action, in words. */
+  /** The start or the end of a fault or an operator action, in words. */
   private record Change(long atNanos, String text) {}
 
   private record Effects(List<Moment> moments, List<Change> changes) {}
@@ -59,10 +61,20 @@ public record SummaryEndpoints(Course course) {
             .map(sample -> new Moment(sample, worstClock(run, sample.atNanos())))
             .toList(),
         run.effects().overview().faults().stream()
-            .map(fault -> new Change(fault.startNanos(), fault.inWords()))
+            .flatMap(SummaryEndpoints::changesOf)
             .distinct()
+            .sorted(Comparator.comparingLong(Change::atNanos))
             .limit(MAX_CHANGES)
             .toList());
+  }
+
+  /** Without its end, a chart would seem to credit the next change with the recovery. */
+  private static Stream<Change> changesOf(InjectedFault fault) {
+    Stream<Change> end =
+        fault.endNanos().stream()
+            .filter(atNanos -> atNanos > fault.startNanos())
+            .mapToObj(atNanos -> new Change(atNanos, "Ended: " + fault.inWords()));
+    return Stream.concat(Stream.of(new Change(fault.startNanos(), fault.inWords())), end);
   }
 
   private static Optional<SceneNode> worstClock(SandboxRun run, long atNanos) {
