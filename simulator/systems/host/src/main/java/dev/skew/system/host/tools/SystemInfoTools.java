@@ -113,7 +113,9 @@ final class SystemInfoTools {
         args.value("-T")
             .map(
                 path ->
-                    DiskTools.filesystemOf(node.os(), VirtualFiles.resolve(node.call(), path))
+                    node.os()
+                        .storage()
+                        .filesystemOf(VirtualFiles.resolve(node.call(), path))
                         .mountpoint())
             .orElse(args.operand(0));
     List<Filesystem> shown =
