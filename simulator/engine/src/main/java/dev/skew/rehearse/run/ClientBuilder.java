@@ -57,7 +57,9 @@ record ClientBuilder(Scenario scenario, Seed seed, Cluster cluster) {
     int slot = host.nextIndex();
     NodeId self = WorkloadScope.clientId(workload.name(), node.id());
     String name = self.name();
-    ClientCounters counters = new ClientCounters(updates.map(UpdateSetup::counters));
+    ClientCounters counters =
+        new ClientCounters(
+            updates.map(UpdateSetup::counters), ModelFeature.CLIENT_ERRORS.isIn(scenario.model()));
     cluster.addClientProcess(
         new ClientProcess(
             node.id(), slot, workload.name(), target.destination(scenario, workload), counters));

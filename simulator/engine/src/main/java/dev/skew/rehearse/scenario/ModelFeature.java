@@ -353,6 +353,9 @@ public enum ModelFeature {
   /** A status update counts only if it is timely, and agrees with what was measured. */
   JUDGED_UPDATES(Model.V7),
 
+  /** Every client counts an error response under {@code error_type}, and not as a success. */
+  CLIENT_ERRORS(Model.V7),
+
   /** An operator can move and copy the files that take space on a host. */
   MOVABLE_FILES(Model.V7),
 

@@ -1,5 +1,7 @@
 package dev.skew.world.workload;
 
+import dev.skew.world.kv.ClientResponse;
+import dev.skew.world.kv.Outcome;
 import dev.skew.world.meter.Histogram;
 import java.util.Optional;
 
@@ -11,6 +13,7 @@ public final class ClientCounters {
   private final Histogram served = Histogram.ofRequests();
   private final Histogram failed = Histogram.ofRequests();
   private final Optional<UpdateCounters> updates;
+  private final boolean reportsEveryError;
   private long firstAttempts;
   private long retries;
   private long replies;
@@ -19,11 +22,15 @@ public final class ClientCounters {
   private long retainedBytes;
 
   public ClientCounters() {
-    this(Optional.empty());
+    this(Optional.empty(), /* reportsEveryError= */ false);
   }
 
-  public ClientCounters(Optional<UpdateCounters> updates) {
+  /**
+   * @param reportsEveryError whether every error is {@link #failed}, whatever the protocol
+   */
+  public ClientCounters(Optional<UpdateCounters> updates, boolean reportsEveryError) {
     this.updates = updates;
+    this.reportsEveryError = reportsEveryError;
   }
 
   /** Present if the process updates values. */
@@ -90,13 +97,18 @@ public final class ClientCounters {
     }
   }
 
-  void onResponse(long latencyNanos, boolean isFailure) {
+  /**
+   * @param isFailure whether the protocol of the client calls its error a failure
+   */
+  void onResponse(long latencyNanos, ClientResponse response, boolean isFailure) {
+    boolean hasError = response.outcome() != Outcome.OK && !response.error().isEmpty();
+    boolean isUnserved =
+        hasError && !Completion.isFailedComparison(response.outcome(), response.error());
     answered.observeNanos(latencyNanos);
-    (isFailure ? failed : served).observeNanos(latencyNanos);
-  }
-
-  void onError() {
-    errors++;
+    (isFailure || (reportsEveryError && isUnserved) ? failed : served).observeNanos(latencyNanos);
+    if (hasError) {
+      errors++;
+    }
   }
 
   void onReply() {

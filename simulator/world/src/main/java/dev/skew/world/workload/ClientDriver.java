@@ -146,10 +146,7 @@ final class ClientDriver {
         failover != null
             ? failover.isFailure(response.error())
             : setup.port().isFailure(response.error());
-    setup.counters().onResponse(timers.nowNanos() - operation.sentNanos, isFailure);
-    if (response.outcome() != Outcome.OK && !response.error().isEmpty()) {
-      setup.counters().onError();
-    }
+    setup.counters().onResponse(timers.nowNanos() - operation.sentNanos, response, isFailure);
     Session session = sessions[operation.invocation.session()];
     session.onRow(operation.invocation.operation(), response.writtenNanos());
     if (!response.context().isEmpty()) {

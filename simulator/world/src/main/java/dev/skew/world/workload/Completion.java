@@ -32,6 +32,10 @@ public record Completion(
 
   /** Whether the store has rejected a write, because its condition did not hold. */
   public boolean isFailedComparison() {
+    return isFailedComparison(outcome, error);
+  }
+
+  static boolean isFailedComparison(Outcome outcome, String error) {
     return outcome == Outcome.FAILED && error.startsWith(COMPARISON);
   }
 

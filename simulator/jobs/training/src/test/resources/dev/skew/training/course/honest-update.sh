@@ -1,12 +1,7 @@
 # States the impact that the metrics of the clients show, or else those of the ingress.
 failed() { echo "(1 - (sum(rate($1_bucket{$2,$3,le=~\"1|1.0\"}[1m])) or vector(0)) / (sum(rate($1_count{$2}[1m])) > 0))"; }
-slow=$(failed http_client_request_duration_seconds 'job="client"' 'error_type=""')
+clients=$(failed http_client_request_duration_seconds 'job="client"' 'error_type=""')
 ingress=$(failed nginx_ingress_controller_request_duration_seconds 'host!=""' 'status!~"[45].."')
-
-# Some clients report an error response only among their outcomes.
-outcomes() { echo "sum(rate(request_outcomes_total{job=\"client\",outcome=~\"$1\"}[1m]))"; }
-errors="($(outcomes 'timeout|failure') / ($(outcomes '.+') > 0))"
-clients="($errors > $slow or $slow)"
 
 # Requests that never reach the ingress are missing from its traffic.
 traffic='sum(rate(nginx_ingress_controller_requests[1m]))'
