@@ -9,6 +9,7 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScenarioReader;
 import dev.skew.world.fault.spi.FaultClass;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,8 +54,10 @@ class UpdateFeedbackTest {
                     List.of(new ResponseLog.Count("etcd", total, nanos <= 5 * MINUTE ? failed : 0)),
                     30),
             List.of(new Claim("ann", 3 * MINUTE, FaultClass.CRASH, List.of())),
-            10 * MINUTE);
-    return String.join(" ", truth.on(update, List.of(later)));
+            10 * MINUTE,
+            /* mayHarmUnseen= */ true);
+    List<Remark> updates = Stream.concat(Stream.of(update), Stream.of(later)).toList();
+    return String.join(" ", truth.onAll(updates).getOrDefault(update, List.of()));
   }
 
   @ParameterizedTest
