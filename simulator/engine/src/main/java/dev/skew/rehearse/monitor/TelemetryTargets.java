@@ -220,7 +220,7 @@ public final class TelemetryTargets {
       if (isFirewalled(host.get().orElseThrow())) {
         return ScrapeAnswer.SILENCE;
       }
-      if (isExporter && !handle.isPowered() && responds(target, Scraping.Responds.ALWAYS)) {
+      if (outlivesMachine(handle)) {
         return ScrapeResponses.IMMEDIATE;
       }
       if (target.job().equals(ScrapeJob.NODE)) {
@@ -236,6 +236,11 @@ public final class TelemetryTargets {
           : answer;
     }
 
+    /** Whether it is an exporter that answers although its simulated machine is off. */
+    private boolean outlivesMachine(NodeHandle handle) {
+      return isExporter && !handle.isPowered() && responds(target, Scraping.Responds.ALWAYS);
+    }
+
     private boolean isFirewalled(Cluster.Host server) {
       Firewalls firewalls = new Firewalls(cluster);
       int port = firewalls.podPort(server.id()).orElse(target.port());
@@ -247,6 +252,9 @@ public final class TelemetryTargets {
     @Override
     public void collect(MetricSink sink) {
       Cluster.Host current = host.get().orElseThrow();
+      if (outlivesMachine(current.handle()) && target.job().equals(ScrapeJob.NODE)) {
+        return; // The counters of a machine that is off stand still, which reads as a busy CPU.
+      }
       if (!current.equals(exported)) {
         exported = current;
         exporters = exportersOf(current);
