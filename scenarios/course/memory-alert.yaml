@@ -45,7 +45,7 @@ drill:
     agent or scale down a client other than api-server. The application team builds and releases the
     etcd package. Wait for the page, then free the memory and make sure that it stays free.
   runbook: low-memory
-  pages: [HostMemoryLow]
+  pages: [HostMemoryLow, RequestsUnanswered]
   perJobAlerts: true
   debrief: >
     A host without available memory stalls on page faults well before the OOM killer acts. Find the
