@@ -28,6 +28,10 @@ public record Remark(
   public static final String EXAMPLE =
       "status-update --impact partial --status investigating --next 10m 'Some orders fail.'";
 
+  /** Unlike the example, it states no impact, which would be untrue in some drills. */
+  public static final String TEMPLATE =
+      "status-update --impact IMPACT --status investigating --next 10m 'TEXT'";
+
   public static final String USAGE =
       """
       status-update --impact IMPACT --status STATUS --next DURATION TEXT

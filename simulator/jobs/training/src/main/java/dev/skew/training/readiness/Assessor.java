@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** Applies the rules of readiness to the attempts of one person. */
 final class Assessor {
@@ -99,15 +98,12 @@ final class Assessor {
     if (status == Status.SHOWN) {
       status = statuses.isEmpty() ? Status.NO_SKILL : statuses.first();
     }
-    statuses.add(status);
-    String reason =
-        statuses.stream().map(judged::reasonFor).collect(Collectors.joining(" ")).strip();
     String sandbox = judged.attempt().sandbox();
     return new Entry(
         judged.attempt(),
         status,
         shows,
-        reason,
+        judged.reasonFor(concerned),
         sandboxes.contains(sandbox) ? sandbox : "",
         /* hasDebrief= */ false);
   }
@@ -123,7 +119,7 @@ final class Assessor {
     return new Standing(
         skill.name(),
         isDue ? Status.DUE : status,
-        best.reasonFor(status),
+        best.reasonFor(List.of(skill)),
         Tally.of(skill, own),
         best.attempt(),
         own.get(0).attempt().ended());

@@ -8,6 +8,9 @@ import dev.skew.training.progress.Attempt;
 import dev.skew.training.progress.Attempt.Conduct;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * An attempt in the light of those before it.
@@ -41,16 +44,27 @@ record Judged(Attempt attempt, Variant variant, boolean isRepeat) {
   }
 
   Status statusFor(Skill skill) {
-    Conduct conduct = attempt.conduct();
-    if (!skill.needsStatusUpdate() || conduct == null) {
-      return status();
-    }
-    Status ofUpdates = statusOfUpdates(conduct);
-    return ofUpdates.compareTo(status()) > 0 ? ofUpdates : status();
+    return statusesFor(List.of(skill)).last();
   }
 
-  /** What the status does not say about the reason for it; may be empty. */
-  String reasonFor(Status status) {
+  /** Its own status and, if one of the skills needs a status update, that of its updates. */
+  private SortedSet<Status> statusesFor(List<Skill> skills) {
+    SortedSet<Status> statuses = new TreeSet<>(List.of(status()));
+    Conduct conduct = attempt.conduct();
+    if (conduct != null && skills.stream().anyMatch(Skill::needsStatusUpdate)) {
+      statuses.add(statusOfUpdates(conduct));
+    }
+    return statuses;
+  }
+
+  /** Why a pass does not show some skills, as far as its status does not say it; may be empty. */
+  String reasonFor(List<Skill> skills) {
+    return attempt.passes()
+        ? statusesFor(skills).stream().map(this::reasonFor).collect(Collectors.joining(" ")).strip()
+        : "";
+  }
+
+  private String reasonFor(Status status) {
     return switch (status) {
       case HARMFUL -> "Harm: %s.".formatted(String.join(", ", harm().orElseThrow()));
       case NO_UPDATE, BAD_UPDATE ->

@@ -119,8 +119,8 @@ final class Coach {
       all.add(
           new Advice(
               Topic.COMMUNICATION,
-              "Users were affected and got no complete update. Next time, post one:",
-              Remark.EXAMPLE));
+              "Users were affected and got no complete update. Next time, post one with the impact that you measure, partial or major:",
+              Remark.TEMPLATE));
     }
     if (told.gaveFalseAllClear()) {
       all.add(

@@ -74,7 +74,7 @@ class CommunicationTest {
   void theAdviceNamesAMissingUpdate(String command, boolean isAdvised) throws Exception {
     String debrief = TerminalWriter.text(ScoreDocument.of(score(DNS_CLAIM, "90s " + command)));
 
-    assertThat(debrief.contains(Remark.EXAMPLE)).isEqualTo(isAdvised);
+    assertThat(debrief.contains(Remark.TEMPLATE)).isEqualTo(isAdvised);
   }
 
   @ParameterizedTest

@@ -63,13 +63,13 @@ class UpdateFeedbackTest {
   @ParameterizedTest
   @CsvSource({
     "0, 0, 100, No fault had begun",
-    "2, 49, 100, Measured: partial (49 of 100",
-    "2, 50, 100, Measured: major (50 of 100",
-    "2, 0, 100, not known: 0 of 100",
-    "2, 4, 6, not known: too few",
-    "2, 0, 0, not known: too few",
-    "5, 90, 100, The impact was ending: 90 of 100",
-    "6, 90, 100, Measured: none (0 of 100"
+    "2, 49, 100, Measured: partial (49% of the requests",
+    "2, 50, 100, Measured: major (50% of the requests",
+    "2, 0, 100, Users may still have met stale answers",
+    "2, 4, 6, Too few requests",
+    "2, 0, 0, Too few requests",
+    "5, 90, 100, The impact was ending: 90% of the requests",
+    "6, 90, 100, Measured: none (0% of the requests"
   })
   void theImpactIsMeasuredOrNotKnown(int minute, long failed, long total, String expected)
       throws Exception {

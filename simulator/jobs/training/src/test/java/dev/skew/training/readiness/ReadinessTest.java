@@ -94,6 +94,7 @@ class ReadinessTest {
       textBlock =
           """
           'medal': 'silver', 'harm': ['1 needless change'], 'updateVerdict': 'counts' | HARMFUL | HARMFUL | Harm: 1 needless change.
+          'medal': 'silver', 'harm': ['lost writes'], 'updateVerdict': 'wrong-impact' | HARMFUL | HARMFUL | disagreed with the measured one. Harm: lost writes.
           'harm': [], 'toldUsers': true, 'updateVerdict': 'wrong-impact' | SHOWN | BAD_UPDATE | disagreed with the measured one
           'harm': [], 'toldUsers': true, 'updateVerdict': 'late'         | SHOWN | BAD_UPDATE | after the recovery
           'harm': [], 'updateVerdict': 'incomplete'                      | SHOWN | NO_UPDATE  | lacked the impact
