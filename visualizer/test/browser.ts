@@ -88,7 +88,7 @@ export async function screenshot(page: Page, name: string): Promise<void> {
 
 /** Waits until a view has rendered its data; polling means that the network is never idle. */
 export async function waitForView(page: Page): Promise<void> {
-  await page.locator("main h2").first().waitFor();
+  await page.locator("main h2:visible").first().waitFor();
   await page.waitForFunction(() => document.querySelector("main [aria-busy=true]") === null);
 }
 

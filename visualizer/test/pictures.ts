@@ -124,7 +124,7 @@ test("a lesson", async ({ open }) => {
   await enter(page, "etcdctl --endpoints etcd-0:2379 put color red", "deadline exceeded");
   await enter(page, "wait", "have passed");
   await button(page, "Continue").waitFor();
-  await page.getByText("etcd: 2 of 5, no majority").waitFor();
+  await page.getByText("2 of 5, no majority").first().waitFor();
   await save(page, "lesson");
 });
 
