@@ -8,7 +8,7 @@ steps:
   why: The primary is the server that is not read-only.
   run: ssh $NODE 'df -h /var/lib/mysql; sudo du -ah /var/lib/mysql'
   done: { typed: du -ah }
-  choose: [binary logs, another file, free space]
+  choose: [binary logs, another file, a file to keep, free space]
 - do: Compare the retention with that of another server
   if: binary logs
   why: A retention of 0 keeps the logs forever.
@@ -23,11 +23,16 @@ steps:
     In a drill, claim binlog-retention.
   run: ssh $NODE "sudo rm $OLDEST && mysql -e 'PURGE BINARY LOGS BEFORE NOW() - INTERVAL $KEEP SECOND; SET PERSIST binlog_expire_logs_seconds = $KEEP'"
   done: { did: chaos mysql purge-binlogs }
-- do: Delete the file or move it to another disk, if it does not belong to MySQL
+- do: Delete the file, if it does not belong to MySQL
   if: another file
   why: In a drill, claim disk-full.
   run: ssh $NODE sudo rm $FILE
-  done: { promql: 'min(node_filesystem_avail_bytes / node_filesystem_size_bytes) > 0.01' }
+  done: { did: chaos host remove }
+- do: Move the file to another disk, if someone may need it
+  if: a file to keep
+  why: In a drill, claim disk-full.
+  run: ssh $NODE sudo mv $FILE /var/tmp/
+  done: { did: chaos host move }
 - do: Check what the commits wait for
   if: free space
   run: mysql -h $NODE -e 'SELECT state, count(*) FROM information_schema.processlist GROUP BY state'

@@ -225,6 +225,7 @@ class CourseRunbooksIT {
           new Walkthrough(
               "commits-hang", "retention", PRIMARY + OLDEST + " KEEP=20", "binary logs"),
           new Walkthrough("commits-hang", "archive", PRIMARY + BIG_FILE, "another file"),
+          new Walkthrough("commits-hang", "archive", PRIMARY + BIG_FILE, "a file to keep"),
           new Walkthrough(
               "commits-hang",
               "no-acknowledgment",
