@@ -3,6 +3,7 @@ package dev.skew.rehearse.monitor;
 import dev.skew.observe.promql.Mode;
 import dev.skew.observe.telemetry.FloatText;
 import dev.skew.observe.telemetry.Labels;
+import dev.skew.rehearse.scenario.ModelFeature;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.scenario.ScrapeJob;
 import dev.skew.rehearse.scenario.Workload;
@@ -37,13 +38,21 @@ public final class FailureSeries {
       }
       String destination =
           WorkloadTarget.named(workload.targetName()).destination(scenario, workload);
-      addHistogram(
-          series,
-          "http_client_request_duration_seconds",
-          Labels.of("error_type", "timeout", "server_address", destination),
-          scenario);
+      for (String error : errorTypesOfClients(scenario)) {
+        addHistogram(
+            series,
+            "http_client_request_duration_seconds",
+            Labels.of("error_type", error, "server_address", destination),
+            scenario);
+      }
     }
     return series;
+  }
+
+  private static List<String> errorTypesOfClients(Scenario scenario) {
+    return ModelFeature.CLIENT_ERRORS.isIn(scenario.model())
+        ? List.of("timeout", "_OTHER")
+        : List.of("timeout");
   }
 
   /** Adds the series of a request duration histogram. */
