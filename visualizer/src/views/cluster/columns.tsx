@@ -66,7 +66,7 @@ function voterColumns(members: readonly Machine[]): Column[] {
   const slots = logSlots(members);
   const heading = (
     <>
-      Log: terms, filled if committed
+      Log (filled: committed)
       <span className={styles.log}>
         {slots.map(({ index, followsGap, hasWrite }) => (
           <span key={index} data-gap={followsGap} data-write={hasWrite} title={`Entry ${index}`}>
