@@ -148,7 +148,8 @@ class RolesIT {
 
   /** These routes reveal the faults once the drill has ended. */
   private static boolean isDebriefRoute(String path) {
-    return path.matches(".*/(drill/(score|report|reference|postmortem)|client-history)");
+    return path.matches(
+        ".*/(drill/(score|report|reference|postmortem)|client-history|summary|effects)");
   }
 
   private static String comparable(String body) {

@@ -80,6 +80,7 @@ class ClaimSuggestionsTest {
   }
 
   private String refusal(String claim) {
-    return assertThrows(DrillInputException.class, () -> reader.read("ann", 0, claim)).getMessage();
+    return String.valueOf(
+        assertThrows(DrillInputException.class, () -> reader.read("ann", 0, claim)).getMessage());
   }
 }
