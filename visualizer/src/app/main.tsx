@@ -36,19 +36,22 @@ const queries: QueryClient = new QueryClient({
   },
 });
 
-await loadTypefaces();
-
-const root = document.getElementById("root");
-if (root) {
-  createRoot(root).render(
-    <StrictMode>
-      <MantineProvider theme={theme} defaultColorScheme="auto" getStyleNonce={styleNonce}>
-        <QueryClientProvider client={queries}>
-          <Router base={basePath()}>
-            <App />
-          </Router>
-        </QueryClientProvider>
-      </MantineProvider>
-    </StrictMode>,
-  );
+function render(): void {
+  const root = document.getElementById("root");
+  if (root) {
+    createRoot(root).render(
+      <StrictMode>
+        <MantineProvider theme={theme} defaultColorScheme="auto" getStyleNonce={styleNonce}>
+          <QueryClientProvider client={queries}>
+            <Router base={basePath()}>
+              <App />
+            </Router>
+          </QueryClientProvider>
+        </MantineProvider>
+      </StrictMode>,
+    );
+  }
 }
+
+// A top-level await would make the bundler split the first script into dozens of files.
+void loadTypefaces().then(render);
