@@ -138,7 +138,7 @@ class TidyIT {
 
   private static List<String> pronounComments(SourceTree.File file) {
     // Joins the lines of a line comment, since only the first one begins it.
-    String text = String.join("\n", file.lines()).replaceAll("(?m)(?<=//.{0,100})\n *//", "");
+    String text = String.join("\n", file.lines()).replaceAll("\n(?<=//.{0,100}\n) *//", "");
     return PRONOUN_COMMENT
         .matcher(text)
         .results()
