@@ -4,7 +4,7 @@ alerts: [RetryStorm]
 contact: Services
 steps:
 - do: Find the last slow service of the chain
-  why: The time of each service includes those that it calls. If none is slow, look at the first.
+  why: The time of each service includes those that it calls. Retries also slow the services below the cause, so ignore any that takes less than half as long as the slowest. If none is slow, look at the first.
   run: promql 'rate(envoy_http_downstream_rq_time_sum[1m]) / rate(envoy_http_downstream_rq_time_count[1m])'
   done: { typed: downstream_rq_time }
 - do: Compare its request rate with that of its caller, and check both for changes
