@@ -22,6 +22,9 @@ public final class LeftOut {
       Pattern.compile(
           "(?i)[._-](example|sample|bak|old|orig|disabled)(\\.ya?ml)?$|\\.ya?ml\\.(back\\w*|bak\\w*|save|dist|rpmnew|rpmsave|\\d+)$");
 
+  private static final Pattern EXAMPLE_OVERRIDE =
+      Pattern.compile("compose[._-]override(\\.ya?ml)?[._-](example|sample|dist)(\\.ya?ml)?$");
+
   private static final Pattern HIDDEN_SETTING =
       Pattern.compile(
           "(^|/)\\.([^/]*$|[^/]*/[^/]*\\.json$|\\w+/workflows/|(circleci|woodpecker|buildkite|ci)/)");
@@ -43,6 +46,11 @@ public final class LeftOut {
 
   public static boolean isSpareCopy(String path) {
     return SPARE_COPY.matcher(path).find();
+  }
+
+  /** Whether a file is the example of a Compose override, which each deployment copies. */
+  public static boolean isExampleOverride(String path) {
+    return EXAMPLE_OVERRIDE.matcher(path).find();
   }
 
   /** The paths of the directories that make a file auxiliary, the outermost first. */

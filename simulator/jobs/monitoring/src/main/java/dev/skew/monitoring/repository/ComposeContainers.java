@@ -3,6 +3,7 @@ package dev.skew.monitoring.repository;
 import dev.skew.monitoring.container.ComposeFile;
 import dev.skew.monitoring.container.ComposeMount;
 import dev.skew.monitoring.container.Variables;
+import dev.skew.monitoring.files.LeftOut;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ final class ComposeContainers {
   private static final Pattern PUBLISHED_PORT = Pattern.compile("(?:.*:)?(\\d+):(\\d+)(?:/tcp)?");
 
   private final Repository repository;
+  private final List<ConfigFile> exampleOverrides;
 
   /** The services whose network another one joins with {@code network_mode}. */
   private final Set<String> sharedLoopbacks = new TreeSet<>();
@@ -33,6 +35,11 @@ final class ComposeContainers {
 
   ComposeContainers(Repository repository) {
     this.repository = repository;
+    this.exampleOverrides =
+        repository.files().keySet().stream()
+            .filter(LeftOut::isExampleOverride)
+            .flatMap(name -> repository.documentsOf(name).stream())
+            .toList();
   }
 
   List<Container> all() {
@@ -132,7 +139,22 @@ final class ComposeContainers {
                       mount.target(),
                       mayStandAlone ? new Mount(mount.target(), Optional.empty()) : mount));
     }
+    exampleMounts(own)
+        .map(Mount::target)
+        .forEach(target -> mounts.putIfAbsent(target, new Mount(target, Optional.empty())));
     return List.copyOf(mounts.values());
+  }
+
+  /** A deployment edits its copy of an example override, so only the targets are known. */
+  private Stream<Mount> exampleMounts(Definition own) {
+    String directory = FileNames.directory(own.compose.id());
+    return exampleOverrides.stream()
+        .filter(example -> FileNames.directory(example.id()).equals(directory))
+        .flatMap(
+            example ->
+                example.part("services", own.name).stream()
+                    .map(service -> new Definition(own.name, service, example)))
+        .flatMap(this::mounts);
   }
 
   /** An entry point in the Compose file also discards the command of the image. */

@@ -64,7 +64,9 @@ final class RepositoryReader {
               ? text.file.isAuxiliary()
               : LeftOut.isSpareCopy(text.file.path());
       if (hasOwnRules && isSpare && !isInListedDirectory(text, configurations)) {
-        files.remove(name);
+        if (!LeftOut.isExampleOverride(name)) {
+          files.remove(name);
+        }
         if (text.isAboutMonitoring()) {
           skipped.add(name);
         }
