@@ -76,13 +76,8 @@ record Scrape(
     if (!program.exporter().equals(blackbox) || !job.path().endsWith("/probe")) {
       return false;
     }
-    boolean hasItsAddress =
-        hasPortOf(blackbox.orElseThrow())
-            || target.address().flatMap(each -> KnownExporter.named(each.host())).equals(blackbox);
-    return hasItsAddress
-        || job.settings().stream()
-            .flatMap(each -> each.texts("params", "module").stream())
-            .anyMatch(module -> module.matches("(https?|tcp|icmp|dns|grpc)(_.*)?"));
+    return target.address().flatMap(each -> KnownExporter.named(each.host())).equals(blackbox)
+        || TargetPrograms.isSetUpForBlackbox(job, target);
   }
 
   boolean hasPortOf(KnownExporter exporter) {

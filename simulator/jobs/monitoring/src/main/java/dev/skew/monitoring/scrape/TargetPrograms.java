@@ -30,6 +30,12 @@ public final class TargetPrograms {
   private static final Predicate<String> FORWARDER =
       hasWord("socat|s?tunnel|(exporter|metrics).?proxy|pushprox");
 
+  /** Any exporter can answer at {@code /probe}, so its name counts for more than that path. */
+  private static final Predicate<String> NAMED_EXPORTER =
+      Pattern.compile("(?i)[a-z0-9][_-]exporter").asPredicate();
+
+  private static final String BLACKBOX = "blackbox";
+
   private final Hosts hosts;
   private final IdentityHashMap<Target, Program> programs =
       new IdentityHashMap<>(); // never iterated
@@ -112,14 +118,29 @@ public final class TargetPrograms {
         .filter(name -> !name.equals("node"))
         .forEach(names::add);
     target.address().ifPresent(address -> names.add(address.host().split("\\.", -1)[0]));
-    // The path of Spring Boot ends in the name of Prometheus.
-    if (!job.path().endsWith("/prometheus")) {
-      names.add(job.path().equals("/probe") ? "blackbox" : FileNames.last(job.path()));
+    if (job.path().equals("/probe")) {
+      if (names.stream().noneMatch(NAMED_EXPORTER) || isSetUpForBlackbox(job, target)) {
+        names.add(BLACKBOX);
+      }
+    } else if (!job.path().endsWith("/prometheus")) {
+      // The path of Spring Boot ends in the name of Prometheus.
+      names.add(FileNames.last(job.path()));
     }
     if (containers.isEmpty()) {
       names.addAll(namesInCluster(job, target));
     }
     return names;
+  }
+
+  /**
+   * Whether a target has the port of the blackbox exporter, or its job one of the usual modules.
+   */
+  public static boolean isSetUpForBlackbox(ScrapeConfig job, Target target) {
+    String port = KnownExporter.named(BLACKBOX).orElseThrow().port();
+    return target.address().filter(each -> each.port().equals(port)).isPresent()
+        || job.settings().stream()
+            .flatMap(each -> each.texts("params", "module").stream())
+            .anyMatch(module -> module.matches("(https?|tcp|icmp|dns|grpc)(_.*)?"));
   }
 
   private static boolean isKubeletItself(ScrapeConfig job, Target target, List<String> names) {
