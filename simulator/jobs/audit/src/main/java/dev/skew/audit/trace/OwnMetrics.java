@@ -13,10 +13,13 @@ import dev.skew.monitoring.source.DefaultBuckets;
 import dev.skew.monitoring.source.MetricLibrary;
 import dev.skew.monitoring.source.SourceCode;
 import dev.skew.observe.promql.Expr.VectorSelector;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,7 @@ final class OwnMetrics {
 
   private final Wiring wiring;
   private final SourceCode code;
+  private final Map<String, Boolean> configured = new HashMap<>(); // never iterated
 
   /** The families of which the code names a metric that a rule reads. Null until it is needed. */
   private @Nullable Set<String> defined;
@@ -60,7 +64,7 @@ final class OwnMetrics {
     if (code.lacksClient()) {
       return withoutClient(best.scrapes());
     }
-    if (code.mayDefine(metric)) {
+    if (code.mayDefine(metric) || isConfigured(metric)) {
       return Optional.empty();
     }
     Fact unnamed = best.scrapes().get(0).job().origin().says("no source file has " + metric);
@@ -82,6 +86,17 @@ final class OwnMetrics {
     return isOwn || (isOwnFamily && best.scrapes().stream().noneMatch(Scrape::isPresumed))
         ? Optional.of(suspicion(reason, unnamed))
         : Optional.empty();
+  }
+
+  /** The exporters for JSON, SQL, JMX and StatsD take the names of metrics from their settings. */
+  private boolean isConfigured(String metric) {
+    String definition = "^[\\s-]*(metric_)?name: *[\"']?%s[\"']?\\s*(#.*)?$";
+    return configured.computeIfAbsent(
+        metric,
+        key ->
+            wiring
+                .repository()
+                .mentions(Pattern.compile(definition.formatted(Pattern.quote(key)))));
   }
 
   private Optional<Presence> withoutClient(List<Scrape> scrapes) {
