@@ -97,7 +97,9 @@ record AlertLosses(Comparison comparison, Comparison.Passage passage, MutedPages
             && (!passage.earlier().metrics().containsAll(passage.current().metrics())
                 || gainsDiscovery());
     boolean isUndecided =
-        mayHaveOtherSource || (isUnreadable(now) && passage.before().isWired() != Answer.YES);
+        mayHaveOtherSource
+            || (stage == Stage.SCRAPE && new NewJobSuspicion(comparison, passage).explainsDoubt())
+            || (isUnreadable(now) && passage.before().isWired() != Answer.YES);
     String effect =
         now.doubt()
             .filter(each -> each != Doubt.SUSPECTED_DEFECT)

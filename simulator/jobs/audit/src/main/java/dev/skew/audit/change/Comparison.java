@@ -71,7 +71,7 @@ final class Comparison {
     return server.container().map(each -> pathOf(each.origin()) + " " + each.name()).orElse("");
   }
 
-  private static List<String> jobsOf(PrometheusServer server) {
+  static List<String> jobsOf(PrometheusServer server) {
     return server.jobs().stream().map(ScrapeConfig::name).sorted().toList();
   }
 

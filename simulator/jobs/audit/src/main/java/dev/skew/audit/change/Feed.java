@@ -93,6 +93,19 @@ record Feed(
     return parts.contains(job.part()) && targetParts.stream().anyMatch(parts::contains);
   }
 
+  /**
+   * Whether a later feed shows which workload of this name the job scrapes. A server whose
+   * container is unknown is taken to scrape the workloads of every Compose project.
+   */
+  boolean isSettledBy(Feed later) {
+    return server.container().isEmpty()
+        && later.server.container().isPresent()
+        && workload.isPresent()
+        && workload
+            .map(Workloads.Workload::name)
+            .equals(later.workload.map(Workloads.Workload::name));
+  }
+
   boolean drops(String metric) {
     return !job.metricRelabeling().steps().isEmpty()
         && targets.stream().allMatch(each -> job.seriesOf(metric, each).droppedAt().isPresent());

@@ -82,6 +82,7 @@ final class ScrapeLosses {
     this.readers =
         passages.stream()
             .filter(each -> each.now().isPresent())
+            .filter(each -> !new NewJobSuspicion(comparison, each).explainsDoubt())
             .map(Reader::of)
             .filter(Reader::selectsTheSame)
             .toList();
@@ -110,17 +111,26 @@ final class ScrapeLosses {
   }
 
   List<Loss> all() {
-    return earlier.stream().flatMap(each -> lossOf(each).stream()).toList();
+    return earlier.stream().flatMap(this::lossesOf).toList();
   }
 
-  private Optional<Loss> lossOf(Feed feed) {
+  private Stream<Loss> lossesOf(Feed feed) {
     Optional<Feed> successor = feeds.successorOf(feed);
-    if (successor.filter(each -> worksAsWell(each, feed)).isPresent()) {
-      return lostReaders(feed, successor.get())
-          .or(() -> lostLabel(feed, successor.get()))
-          .or(() -> lostTarget(feed, successor.get()))
-          .or(() -> otherEndpoint(feed, successor.get()));
+    return successor.filter(each -> worksAsWell(each, feed)).isPresent()
+        ? lossesOfRunning(feed, successor.get())
+        : lossOfStopped(feed, successor).stream();
+  }
+
+  private Stream<Loss> lossesOfRunning(Feed feed, Feed successor) {
+    Optional<Loss> ofSeries = lostReaders(feed, successor).or(() -> lostLabel(feed, successor));
+    if (ofSeries.isPresent()) {
+      return ofSeries.stream();
     }
+    List<Loss> ofTargets = lostTargets(feed, successor);
+    return ofTargets.isEmpty() ? otherEndpoint(feed, successor).stream() : ofTargets.stream();
+  }
+
+  private Optional<Loss> lossOfStopped(Feed feed, Optional<Feed> successor) {
     if (comparison.servers().successorOf(feed.server()).isEmpty()
         && !comparison.now().wiring().servers().isEmpty()) {
       return Optional.empty(); // the environment has ended, or its alerts tell the loss
@@ -159,8 +169,8 @@ final class ScrapeLosses {
   /** The files of two environments can give one server the same job twice. */
   private boolean hasTwin(Feed feed) {
     return onServerOf(feed)
-        .filter(each -> each.job().name().equals(feed.job().name()))
-        .anyMatch(each -> workloadOf(each).equals(workloadOf(feed)) && worksAsWell(each, feed));
+        .filter(each -> each.job().name().equals(feed.job().name()) && worksAsWell(each, feed))
+        .anyMatch(each -> workloadOf(each).equals(workloadOf(feed)) || feed.isSettledBy(each));
   }
 
   private boolean isSameMonitor(Feed now, Feed before) {
@@ -350,9 +360,9 @@ final class ScrapeLosses {
   }
 
   /** A host that another job still watches has not been retired together with its target. */
-  private Optional<Loss> lostTarget(Feed feed, Feed successor) {
+  private List<Loss> lostTargets(Feed feed, Feed successor) {
     if (new Discovery(successor.job()).isNewTo(feed.server())) {
-      return Optional.empty(); // the discovery may find what the list had
+      return List.of(); // the discovery may find what the list had
     }
     List<Loss> losses = new ArrayList<>();
     for (RemovedTarget removed :
@@ -375,7 +385,7 @@ final class ScrapeLosses {
         losses.add(loss(kind, effect, feed, Optional.of(successor), deprived));
       }
     }
-    return losses.stream().min(Comparator.comparing(Loss::kind));
+    return losses;
   }
 
   /** The files rarely show where a program answers, or which labels a chart gives its pods. */

@@ -166,6 +166,50 @@ class RegressionsTest {
   }
 
   @Test
+  void eachRemovedTargetIsNamed() {
+    String removed = ", 'b.test:9100', 'c.test:9100'";
+    Team before =
+        COMPOSE.adding(
+            SETTINGS,
+            "  - { job_name: node, static_configs: [{ targets: ['a.test:9100'%s] }] }\n"
+                .formatted(removed));
+
+    assertThat(new Outcome(before.replacing(removed, "").since(before)).messagesOf("not-compared"))
+        .contains("b.test:9100", "c.test:9100");
+  }
+
+  @Test
+  void aLostPageIsShownAtTheLabelAmongManyEdits() {
+    String rule =
+        """
+          - alert: %s
+            expr: |
+              node_load1 > NUMBER
+              and
+              node_load5 > NUMBER
+              and
+              node_load15 > NUMBER
+            keep_firing_for: 1m
+            labels:
+              severity: %s
+            annotations:
+              summary: Above NUMBER
+              team: shop
+              description: Above NUMBER
+        """;
+    String file = "ops/alerts/load.yml";
+    String first = "groups:\n- name: load\n  rules:\n" + rule.formatted("First", "critical");
+    String earlier = first + rule.formatted("Second", "critical");
+    String current = first + rule.formatted("Second", "warning");
+    Team before = Team.ON_COMPOSE.adding(file, earlier.replace("NUMBER", "8"));
+    Team now = Team.ON_COMPOSE.adding(file, current.replace("NUMBER", "9"));
+
+    assertThat(now.since(before).newDefects())
+        .singleElement()
+        .satisfies(finding -> assertThat(finding.place()).hasToString(file + ":27"));
+  }
+
+  @Test
   void theEndpointOfAWiredAlertMustNotMoveInTheJobAlone() {
     Team before = Team.ON_COMPOSE;
     Team moved = before.adding(SETTINGS, "    metrics_path: /stats\n");

@@ -1,0 +1,121 @@
+package dev.skew.audit.change;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.skew.audit.Team;
+import dev.skew.audit.finding.AuditFinding;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Changes that only resemble a regression, each beside one that is a regression. */
+class HarmlessChangesTest {
+  private static final String SETTINGS = "ops/prometheus.yml";
+  private static final String OWN_JOB =
+      "  - job_name: storefront\n    static_configs: [{ targets: [\"web:8080\"] }]\n";
+  private static final String CODE = "from prometheus_client import Gauge\n";
+
+  /** It scrapes a program of others, and not yet its own application. */
+  private static final Team WITH_TUNNEL =
+      Team.alertingOn("torrent_listen_port == 0")
+          .replacing("job=\"storefront\"", "job=\"machines\"")
+          .replacing(
+              OWN_JOB, "  - { job_name: vpn, static_configs: [{ targets: ['vpn:2000'] }] }\n")
+          .adding("compose.yaml", "  vpn: { image: acme/vpn }\n")
+          .adding("app.py", CODE);
+
+  @Test
+  void aNewJobTakesNoMetricFromTheOtherJobs() {
+    Team now = WITH_TUNNEL.adding(SETTINGS, OWN_JOB);
+
+    assertThat(now.since(WITH_TUNNEL).newFindings())
+        .map(each -> each.level().label() + " " + each.check())
+        .containsExactlyInAnyOrder("note not-compared", "note not-exported");
+  }
+
+  @Test
+  void aNewJobDoesNotExcuseAMetricThatLeavesTheCode() {
+    Team before = WITH_TUNNEL.adding("app.py", "Gauge('torrent_listen_port', '')\n");
+
+    assertThat(defects(before, WITH_TUNNEL.adding(SETTINGS, OWN_JOB)))
+        .containsExactly("regression");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "name: torrent_listen_port, false",
+    "metric_name: \"torrent_listen_port\" # the port, false",
+    "name: torrent_listen_ports, true"
+  })
+  void theSettingsOfAnExporterCanDefineAMetric(String setting, boolean isDoubted) {
+    Team team =
+        WITH_TUNNEL
+            .adding(SETTINGS, OWN_JOB)
+            .adding(
+                "ops/json.yml", "modules:\n  torrent:\n    metrics:\n      - " + setting + "\n");
+
+    assertThat(team.findings().contains("not-exported")).isEqualTo(isDoubted);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "backup-exporter.test:9569, '', false",
+    "uptime-exporter.test:9115, '', true",
+    "uptime-exporter.test:80, 'params: { module: [http_2xx] },', true",
+    "uptime.test:80, '', true"
+  })
+  void anotherExporterAtTheProbePathSuppliesNoProbes(
+      String address, String params, boolean isBlackbox) {
+    String job =
+        """
+          - { job_name: %s, metrics_path: /probe, %s static_configs: [{ targets: [a.test] }],
+              relabel_configs: [{ source_labels: [__address__], target_label: __param_target },
+                { target_label: __address__, replacement: '%s' }] }
+        """;
+    String second = job.formatted("second", params, address);
+    Team sites =
+        Team.alertingOn("probe_success == 0")
+            .adding(SETTINGS, job.formatted("sites", "", "blackbox.test:9115"));
+    Team before = sites.adding(SETTINGS, second);
+    Team now = sites.adding(SETTINGS, second.replace("/probe", "/metrics"));
+
+    assertThat(now.since(before).newDefects().stream().anyMatch(each -> !each.alerts().isEmpty()))
+        .isEqualTo(isBlackbox);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "compose.override.example.yaml, alertmanager, true",
+    "docker-compose.override.yml.dist, alertmanager, true",
+    "compose.override.example.yaml, prometheus, false",
+    "other/compose.override.example.yaml, alertmanager, false",
+    "compose.override.old.yaml, alertmanager, false"
+  })
+  void theExampleOfAnOverrideCanMountASecret(String file, String service, boolean isMounted) {
+    Team now =
+        Team.ON_COMPOSE
+            .replacing("routing_key: hunter2", "routing_key_file: /run/secrets/key")
+            .adding(
+                file, "services:\n  " + service + ":\n    volumes: [/srv/key:/run/secrets/key]\n");
+
+    assertThat(defects(Team.ON_COMPOSE, now))
+        .isEqualTo(isMounted ? List.of() : List.of("broken-reference"));
+  }
+
+  @Test
+  void aRelativeMountTakesNoServiceOfAnotherProjectFromTheServer() {
+    Team now =
+        Team.ON_COMPOSE.adding(
+            "demo/compose.yaml",
+            "services:\n  host: { image: quay.io/prometheus/node-exporter }\n");
+    Team before = now.replacing("./ops/prometheus.yml:", "/opt/shop/ops/prometheus.yml:");
+
+    assertThat(defects(before, now)).isEmpty();
+    assertThat(defects(before, now.replacing("host:9100", "hots:9100"))).isNotEmpty();
+  }
+
+  private static List<String> defects(Team before, Team now) {
+    return now.since(before).newDefects().stream().map(AuditFinding::check).toList();
+  }
+}
