@@ -5,7 +5,7 @@ description: >
   each make three attempts. After the slowdown, the database receives up to 27 times its normal
   load, almost all of it from callers that have already timed out. This is a metastable failure
   (Bronson et al., HotOS 2021): the overload outlasts its trigger.
-duration: 110s
+duration: 125s
 
 topology:
   nodes:
@@ -44,7 +44,8 @@ workloads:
     requests: { timeout: 11s, retries: 2, backoff: 500ms, critical: 20% }
 
 timeline:
-  - at: 20s
+  # The alerts are first evaluated on the healthy system.
+  - at: 35s
     for: 15s
     fault: chaos service slow --service database --factor 8
 
@@ -52,21 +53,21 @@ expect:
   - measure: request-success
     comparator: at-least
     value: 99%
-    end: 20s
+    end: 35s
     comment: the database runs at 20% of capacity
-  - { measure: retry-amplification, comparator: at-most, value: 1.01, end: 20s }
+  - { measure: retry-amplification, comparator: at-most, value: 1.01, end: 35s }
   - measure: request-success
     comparator: at-most
     value: 5%
-    start: 80s
+    start: 95s
     comment: no recovery 45 seconds after the trigger cleared
   - measure: retry-amplification
     comparator: at-least
     value: 9
-    start: 80s
+    start: 95s
     comment: three attempts at each of two layers, plus user retries
-  - { measure: wasted-work, comparator: at-least, value: 90%, start: 80s }
-  - { measure: goodput, comparator: at-most, value: 2/s, start: 80s }
+  - { measure: wasted-work, comparator: at-least, value: 90%, start: 95s }
+  - { measure: goodput, comparator: at-most, value: 2/s, start: 95s }
   - { measure: storm-time, comparator: more-than, value: 60s }
-  - { alert: RetryStorm, start: 20s, comment: the alert detects the storm }
+  - { alert: RetryStorm, start: 35s, comment: the alert detects the storm }
   - { measure: duplicate-effects, comparator: at-least, value: 100, comment: without idempotency keys }

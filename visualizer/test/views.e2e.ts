@@ -256,7 +256,7 @@ test("panel help belongs to the server's panels", async () => {
 });
 
 test("the service graph and the SLO dashboard show a retry storm", async ({ open }) => {
-  const { id, tokens } = await sandboxAt("retry-storm", 100, true);
+  const { id, tokens } = await sandboxAt("retry-storm", 115, true);
   const page = await open(`/sandboxes/${id}/cluster`, { token: tokens.onCall });
 
   await page.getByText(/calls database: .*100 %/).waitFor();

@@ -75,7 +75,7 @@ public final class MemoryMain {
     // Initializes the static data of applications.
     measure(course.find("slow-pages").orElseThrow().scenario(), MemoryMain::builtInRules, 15, 60);
     add(builtIn("truth-crisis"), 480);
-    add(builtIn("retry-storm"), 110);
+    add(builtIn("retry-storm"), 125);
     add(builtIn("quiet-week"), 86_400);
     add(course.find("cart-errors").orElseThrow().scenario(), 1_200);
     add(benchmarkScenario("busy-day"), 600);

@@ -45,7 +45,7 @@ public final class WatchingMain {
   private static Table sizes(RunRequest crisis) throws IOException, ScenarioException {
     Table sizes = new Table();
     addSize(sizes, "truth-crisis, 8 min", crisis);
-    addSize(sizes, "retry-storm, 110 s", builtIn("retry-storm", OptionalLong.empty()));
+    addSize(sizes, "retry-storm, 125 s", builtIn("retry-storm", OptionalLong.empty()));
     addSize(sizes, "quiet-week, first day", builtIn("quiet-week", OptionalLong.of(DAY_NANOS)));
     return sizes;
   }

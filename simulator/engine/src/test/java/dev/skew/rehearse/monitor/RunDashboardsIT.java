@@ -103,7 +103,7 @@ class RunDashboardsIT {
   void noPanelOnCallsIsOkInARetryStorm() throws IOException, ScenarioException {
     Monitoring run = monitor(Files.readString(Checkout.path("scenarios/retry-storm.yaml")));
 
-    assertThat(rows(run, "timeouts", 0, 100))
+    assertThat(rows(run, "timeouts", 0, 115))
         .hasSize(3)
         .allSatisfy(
             row -> {
@@ -113,19 +113,19 @@ class RunDashboardsIT {
               assertThat(shares.get(0) + shares.get(1) + shares.get(2)).isCloseTo(1, within(1e-9));
               assertThat(row.severity()).isEqualTo(Severity.PAGE);
             });
-    Figure multiplier = rows(run, "retry-storm", 0, 100).get(0).figures().get(0);
+    Figure multiplier = rows(run, "retry-storm", 0, 115).get(0).figures().get(0);
     assertThat(multiplier.value()).as("three attempts").isCloseTo(3, within(0.1));
     assertThat(multiplier.severity()).isEqualTo(Severity.PAGE);
-    assertThat(rows(run, "retry-storm", 2, 100))
+    assertThat(rows(run, "retry-storm", 2, 115))
         .extracting(Row::note)
         .containsOnly("disabled, should be open");
-    assertThat(rows(run, "pillars", 3, 100))
+    assertThat(rows(run, "pillars", 3, 115))
         .extracting(Row::severity)
         .containsExactly(Severity.NONE, Severity.PAGE, Severity.PAGE);
-    assertThat(rows(run, "message-flow", 0, 100))
+    assertThat(rows(run, "message-flow", 0, 115))
         .extracting(Row::severity)
         .containsOnly(Severity.PAGE);
-    assertThat(rows(run, "standup", 1, 100).get(2).figures().get(0).value())
+    assertThat(rows(run, "standup", 1, 115).get(2).figures().get(0).value())
         .as("storms")
         .isEqualTo(1);
   }

@@ -49,7 +49,7 @@ import picocli.CommandLine.Option;
     })
 @Example(
     purpose = "See what turning off retries would have changed",
-    line = "skew fork --scenario retry-storm --at 50s --with 'chaos service retries --count 0'")
+    line = "skew fork --scenario retry-storm --at 65s --with 'chaos service retries --count 0'")
 @OptionGroup(
     title = "Everyday options",
     names = "--scenario --recording --at --with --without --alerts --format")
