@@ -58,6 +58,31 @@ class DataLossTest {
         .isEqualTo(hasLosses);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                                                       | no acknowledged write was found lost
+          25s chaos replication promote --node mysql-1 --force     | [5-9]\\d(\\.\\d+)?% of the acknowledged writes lost; .*%.*
+          """)
+  void aSampleOfTheTrafficGivesTheShareOfLostWrites(String script, String evidence)
+      throws Exception {
+    String sampled =
+        """
+        topology: { nodes: [{ role: mysql, count: 2 }, { role: service, service: web }] }
+        services: { graph: [{ name: web, endpoints: [{ name: POST /orders, calls: [mysql] }] }] }
+        workloads: [{ name: users, target: services, open: { rate: 100/s, sample: 1/s, fullUpTo: 1/s } }]
+        expect: [{ invariant: acknowledged-writes, verdict: open }]
+        """;
+
+    Score score = play(scenario(sampled, STALE_REPLICA), script, 30).score();
+
+    assertThat(score.dataLoss().orElseThrow().evidence()).matches(evidence);
+    assertThat(score.outcome().orElseThrow().harm().mark().evidence())
+        .doesNotContainPattern("\\d lost write");
+  }
+
   @Test
   void aFrozenModelKeepsItsWordsAndHasNoReasons() throws Exception {
     String timeline = STALE_REPLICA + "; 20s node crash --nodes mysql-0";

@@ -74,6 +74,13 @@ class FaultEndingTest {
   }
 
   @Test
+  void eachUnresolvedFaultNamesOnlyWhatRemainsOfIt() throws Exception {
+    assertThat(score(SHOP, TWO_CRASHES, "", 30).faults())
+        .map(each -> each.ending().remaining())
+        .containsExactly(List.of("web-0 is not running"), List.of("search-0 is not running"));
+  }
+
+  @Test
   void aStoredScoreHasTheSameLead() throws Exception {
     Score score = score(SHOP, TWO_CRASHES, START_WEB, 60);
 
