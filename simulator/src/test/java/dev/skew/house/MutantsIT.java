@@ -30,10 +30,17 @@ class MutantsIT {
 
   private static final double MIN_KILLED_PERCENT = 80;
 
-  /** PIT starts a JVM for each class, which ends before the optimizing compiler pays for itself. */
+  /**
+   * PIT starts a JVM for each class. Only those that simulate for minutes reach these thresholds of
+   * the optimizing compiler.
+   */
   private static final List<String> JVM_OPTIONS =
       List.of(
-          "-XX:TieredStopAtLevel=1",
+          "-XX:FreqInlineSize=80",
+          "-XX:Tier4InvocationThreshold=50000",
+          "-XX:Tier4MinInvocationThreshold=6000",
+          "-XX:Tier4CompileThreshold=150000",
+          "-XX:Tier4BackEdgeThreshold=400000",
           "-XX:ReservedCodeCacheSize=256m",
           "-XX:+UseSerialGC",
           "-Xmx2g",
