@@ -4,7 +4,9 @@ import dev.skew.audit.finding.Level;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
+import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
+import dev.skew.monitoring.repository.Repository;
 import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.scrape.Address;
 import dev.skew.monitoring.scrape.MetricFamily;
@@ -19,8 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Doubts that a team's application exports a metric which its source code does not name. */
@@ -90,13 +92,24 @@ final class OwnMetrics {
 
   /** The exporters for JSON, SQL, JMX and StatsD take the names of metrics from their settings. */
   private boolean isConfigured(String metric) {
-    String definition = "^[\\s-]*(metric_)?name: *[\"']?%s[\"']?\\s*(#.*)?$";
+    Repository repository = wiring.repository();
     return configured.computeIfAbsent(
         metric,
         key ->
-            wiring
-                .repository()
-                .mentions(Pattern.compile(definition.formatted(Pattern.quote(key)))));
+            repository.files().keySet().stream()
+                .filter(name -> name.matches(".*\\.ya?ml"))
+                .filter(
+                    name -> repository.linesOf(name).stream().anyMatch(line -> line.contains(key)))
+                .flatMap(name -> repository.documentsOf(name).stream())
+                .flatMap(ConfigFile::descendants)
+                .anyMatch(section -> defines(section, key)));
+  }
+
+  /** A rule group or an autoscaler can have the name too, but does not say where its value is. */
+  private static boolean defines(ConfigFile section, String metric) {
+    return section.text("metric_name").equals(metric)
+        || (section.text("name").equals(metric)
+            && Stream.of("path", "pattern", "match").anyMatch(key -> section.has(key)));
   }
 
   private Optional<Presence> withoutClient(List<Scrape> scrapes) {

@@ -44,9 +44,10 @@ class HarmlessChangesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "name: torrent_listen_port, false",
-    "metric_name: \"torrent_listen_port\" # the port, false",
-    "name: torrent_listen_ports, true"
+    "'{ name: torrent_listen_port, path: .port }', false",
+    "metric_name: torrent_listen_port, false",
+    "'{ name: torrent_listen_ports, path: .port }', true",
+    "name: torrent_listen_port, true"
   })
   void theSettingsOfAnExporterCanDefineAMetric(String setting, boolean isDoubted) {
     Team team =
