@@ -169,6 +169,8 @@
     <skipTestCompilation>${maven.test.skip}</skipTestCompilation>
     <spotless.check.skip>${skipLint}</spotless.check.skip>
     <skew.soak>false</skew.soak>
+    <!-- Tests share the cores with lint and a browser, so an actor system can wait longer than Pekko's 5 seconds. -->
+    <logger.startupTimeout>1m</logger.startupTimeout>
     <excludedGroups>soak</excludedGroups>
     <jdk25.argLine>${jit.argLine} ${heap.argLine} --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</jdk25.argLine>
     <maven.test.skip>false</maven.test.skip>
@@ -502,6 +504,7 @@
             <systemPropertyVariables>
               <skew.soak>${skew.soak}</skew.soak>
               <skew.scenarios>${maven.multiModuleProjectDirectory}/scenarios</skew.scenarios>
+              <pekko.logger-startup-timeout>${logger.startupTimeout}</pekko.logger-startup-timeout>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -516,6 +519,7 @@
             <systemPropertyVariables>
               <skew.soak>${skew.soak}</skew.soak>
               <skew.scenarios>${maven.multiModuleProjectDirectory}/scenarios</skew.scenarios>
+              <pekko.logger-startup-timeout>${logger.startupTimeout}</pekko.logger-startup-timeout>
             </systemPropertyVariables>
           </configuration>
           <executions>

@@ -60,6 +60,10 @@ import org.jspecify.annotations.Nullable;
 /** Starts and stops a server with its journal, actor system and HTTP listener. */
 public final class Server {
 
+  /** On a busy machine, the logger can take longer to start than Pekko's default of 5 seconds. */
+  private static final Config PATIENT_START =
+      ConfigFactory.parseString("pekko.logger-startup-timeout = 1m");
+
   private final ActorSystem<Void> system;
   private final InetSocketAddress address;
   private final CompletionStage<Done> terminated;
@@ -246,7 +250,7 @@ public final class Server {
 
   private static ActorSystem<Void> system(Behavior<Void> guardian, Config config) {
     try {
-      return ActorSystem.create(guardian, "skew", config);
+      return ActorSystem.create(guardian, "skew", PATIENT_START.withFallback(config));
     } catch (RemoteTransportException e) {
       throw new ConfigException.BadValue("skew.cluster.port", String.valueOf(e.getMessage()));
     }

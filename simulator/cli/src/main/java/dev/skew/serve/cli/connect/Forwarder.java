@@ -73,7 +73,7 @@ public final class Forwarder implements AutoCloseable {
   /** A watch can be silent for hours, and Pekko would reorder or drop the types of an Accept. */
   private static final String SETTINGS =
       """
-      pekko { loglevel = OFF, stdout-loglevel = OFF, daemonic = on }
+      pekko { loglevel = OFF, stdout-loglevel = OFF, daemonic = on, logger-startup-timeout = 1m }
       pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
       pekko.http.server {
         idle-timeout = infinite, request-timeout = infinite, backlog = 256
