@@ -55,7 +55,7 @@ class PrometheusIT {
   static Stream<Arguments> runs() {
     return Stream.of(
             Arguments.of("truth-crisis", 50L),
-            Arguments.of("retry-storm", 90L),
+            Arguments.of("retry-storm", 105L),
             Arguments.of("replica-lag-injection", 150L))
         .limit(Soak.ENABLED ? 3 : 1);
   }
