@@ -24,7 +24,7 @@ record NewJobSuspicion(Comparison comparison, Comparison.Passage passage) {
   private static boolean isSuspected(Trace now) {
     return now.series()
         .gap()
-        .filter(gap -> gap.cause() == Presence.Cause.NOT_EXPORTED && gap.level() == Level.NOTE)
+        .filter(gap -> gap.cause() == Presence.Cause.NOT_IN_CODE && gap.level() == Level.NOTE)
         .isPresent();
   }
 

@@ -4,9 +4,7 @@ import dev.skew.audit.finding.Level;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Fact;
 import dev.skew.monitoring.evidence.Origin;
-import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
-import dev.skew.monitoring.repository.Repository;
 import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.scrape.Address;
 import dev.skew.monitoring.scrape.MetricFamily;
@@ -15,14 +13,11 @@ import dev.skew.monitoring.source.DefaultBuckets;
 import dev.skew.monitoring.source.MetricLibrary;
 import dev.skew.monitoring.source.SourceCode;
 import dev.skew.observe.promql.Expr.VectorSelector;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Doubts that a team's application exports a metric which its source code does not name. */
@@ -33,14 +28,15 @@ final class OwnMetrics {
 
   private final Wiring wiring;
   private final SourceCode code;
-  private final Map<String, Boolean> configured = new HashMap<>(); // never iterated
+  private final CustomMetrics custom;
 
   /** The families of which the code names a metric that a rule reads. Null until it is needed. */
   private @Nullable Set<String> defined;
 
-  OwnMetrics(Wiring wiring, SourceCode code) {
+  OwnMetrics(Wiring wiring, SourceCode code, CustomMetrics custom) {
     this.wiring = wiring;
     this.code = code;
+    this.custom = custom;
   }
 
   /**
@@ -66,7 +62,7 @@ final class OwnMetrics {
     if (code.lacksClient()) {
       return withoutClient(best.scrapes());
     }
-    if (code.mayDefine(metric) || isConfigured(metric)) {
+    if (code.mayDefine(metric) || custom.isInSettings(metric, request, this::runsOwnCode)) {
       return Optional.empty();
     }
     Fact unnamed = best.scrapes().get(0).job().origin().says("no source file has " + metric);
@@ -88,28 +84,6 @@ final class OwnMetrics {
     return isOwn || (isOwnFamily && best.scrapes().stream().noneMatch(Scrape::isPresumed))
         ? Optional.of(suspicion(reason, unnamed))
         : Optional.empty();
-  }
-
-  /** The exporters for JSON, SQL, JMX and StatsD take the names of metrics from their settings. */
-  private boolean isConfigured(String metric) {
-    Repository repository = wiring.repository();
-    return configured.computeIfAbsent(
-        metric,
-        key ->
-            repository.files().keySet().stream()
-                .filter(name -> name.matches(".*\\.ya?ml"))
-                .filter(
-                    name -> repository.linesOf(name).stream().anyMatch(line -> line.contains(key)))
-                .flatMap(name -> repository.documentsOf(name).stream())
-                .flatMap(ConfigFile::descendants)
-                .anyMatch(section -> defines(section, key)));
-  }
-
-  /** A rule group or an autoscaler can have the name too, but does not say where its value is. */
-  private static boolean defines(ConfigFile section, String metric) {
-    return section.text("metric_name").equals(metric)
-        || (section.text("name").equals(metric)
-            && Stream.of("path", "pattern", "match").anyMatch(key -> section.has(key)));
   }
 
   private Optional<Presence> withoutClient(List<Scrape> scrapes) {
@@ -181,7 +155,7 @@ final class OwnMetrics {
   private static Presence missing(Level level, String reason, List<Fact> evidence) {
     return Presence.missing(
         new Presence.Gap(
-            Presence.Cause.NOT_EXPORTED,
+            Presence.Cause.NOT_IN_CODE,
             level,
             reason,
             "compare the name with what the application exports"),

@@ -22,7 +22,10 @@ public record Presence(Conclusion conclusion, Reliance reliance, Optional<Gap> g
   /** Why series are missing. */
   public enum Cause {
     NOT_SCRAPED,
+    /** An exporter does not have the metric. */
     NOT_EXPORTED,
+    /** The source code of an application does not name the metric. */
+    NOT_IN_CODE,
     DROPPED_METRIC,
     NOT_RECORDED,
     MISSING_SERIES,

@@ -80,13 +80,6 @@ record Scrape(
         || TargetPrograms.isSetUpForBlackbox(job, target);
   }
 
-  boolean hasPortOf(KnownExporter exporter) {
-    return target
-        .address()
-        .filter(each -> !each.port().isEmpty() && each.port().equals(exporter.port()))
-        .isPresent();
-  }
-
   boolean isDiscovered() {
     return TargetPrograms.isDiscovered(job, target);
   }

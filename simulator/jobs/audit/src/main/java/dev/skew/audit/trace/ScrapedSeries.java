@@ -68,7 +68,6 @@ public final class ScrapedSeries implements SeriesLookup {
   private record Question(SeriesRequest request, String metric) {}
 
   public ScrapedSeries(PrometheusServer server, Wiring wiring, SourceCode code) {
-    this.own = new OwnMetrics(wiring, code);
     this.server = server;
     this.stock = new StockExporters(server, wiring);
     this.ofUnknownSource = List.of(SeriesLookup.anySeriesOf(server));
@@ -78,7 +77,9 @@ public final class ScrapedSeries implements SeriesLookup {
     this.missing = new MissingTargets(server, wiring, scrapes);
     this.unscraped = new UnscrapedPrograms(server, wiring, scrapes);
     this.probes = new ProbeLabels(scrapes, missing);
-    this.exported = new ExportedMetrics(server, wiring, scrapes);
+    CustomMetrics custom = new CustomMetrics(wiring, scrapes);
+    this.own = new OwnMetrics(wiring, code, custom);
+    this.exported = new ExportedMetrics(server, wiring, scrapes, custom);
     this.stateMetrics = new StateMetrics(server, wiring);
     this.relabelsMetrics =
         server.jobs().stream().anyMatch(job -> !job.metricRelabeling().steps().isEmpty());

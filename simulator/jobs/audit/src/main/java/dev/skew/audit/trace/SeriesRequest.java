@@ -162,7 +162,7 @@ record SeriesRequest(
     if (program.exporter().isPresent()) {
       return program.exporter().get().equals(wanted) ? Fit.MEANT : Fit.NONE;
     }
-    boolean hasItsPort = scrape.hasPortOf(wanted);
+    boolean hasItsPort = scrape.target().hasPortOf(wanted);
     if (program.isOtherService() && !program.isRelay()) {
       if (hasItsPort || wanted.names().matcher(scrape.job().name()).find()) {
         return Fit.OPEN;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.audit.Team;
 import dev.skew.audit.finding.AuditFinding;
+import dev.skew.audit.finding.Level;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,8 @@ class HarmlessChangesTest {
   private static final String SETTINGS = "ops/prometheus.yml";
   private static final String OWN_JOB =
       "  - job_name: storefront\n    static_configs: [{ targets: [\"web:8080\"] }]\n";
+  private static final String JSON_JOB =
+      "  - { job_name: json, static_configs: [{ targets: ['json:7979'] }] }\n";
   private static final String CODE = "from prometheus_client import Gauge\n";
 
   /** It scrapes a program of others, and not yet its own application. */
@@ -42,6 +45,23 @@ class HarmlessChangesTest {
         .containsExactly("regression");
   }
 
+  @Test
+  void aNewJobDoesNotExcuseAnExporterThatLosesAMetric() {
+    String job = "  - { job_name: %s, static_configs: [{ targets: ['%s'] }] }\n";
+    Team before =
+        Team.alertingOn("kube_pod_init_container_resource_limits_storage_bytes > 9")
+            .adding(
+                "compose.yaml",
+                "    command: [--config.file=/etc/prometheus/prometheus.yml, --web.enable-remote-write-receiver]\n")
+            .adding("compose.yaml", "  state: { image: 'bitnami/kube-state-metrics:2.2.0' }\n")
+            .adding(SETTINGS, job.formatted("state", "state:8080"));
+    Team now =
+        before.replacing("2.2.0", "2.3.0").adding(SETTINGS, job.formatted("new", "host:9100"));
+
+    assertThat(now.findings()).contains("note not-exported");
+    assertThat(defects(before, now)).containsExactly("regression");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "'{ name: torrent_listen_port, path: .port }', false",
@@ -50,13 +70,38 @@ class HarmlessChangesTest {
     "name: torrent_listen_port, true"
   })
   void theSettingsOfAnExporterCanDefineAMetric(String setting, boolean isDoubted) {
+    Team team = withJsonExporter(setting).adding(SETTINGS, JSON_JOB);
+
+    assertThat(team.findings().contains("not-exported")).isEqualTo(isDoubted);
+  }
+
+  @Test
+  void settingsDefineNoMetricUnlessAScrapedExporterHasThem() {
+    Team unscraped = withJsonExporter("metric_name: torrent_listen_port");
+    Team unmounted =
+        unscraped.adding(SETTINGS, JSON_JOB).replacing("./ops/json.yml", "./ops/alerts");
+
+    assertThat(unscraped.findings()).contains("not-exported");
+    assertThat(unmounted.findings()).contains("not-exported");
+  }
+
+  @Test
+  void theRulesOfJmxDefineAMetricOfTheApplicationItself() {
     Team team =
         WITH_TUNNEL
             .adding(SETTINGS, OWN_JOB)
-            .adding(
-                "ops/json.yml", "modules:\n  torrent:\n    metrics:\n      - " + setting + "\n");
+            .adding("jmx.yml", "rules: [{ pattern: torrent, name: torrent_listen_port }]\n");
 
-    assertThat(team.findings().contains("not-exported")).isEqualTo(isDoubted);
+    assertThat(team.findings()).doesNotContain("not-exported");
+  }
+
+  private static Team withJsonExporter(String setting) {
+    return WITH_TUNNEL
+        .adding(SETTINGS, OWN_JOB)
+        .adding(
+            "compose.yaml",
+            "  json: { image: prometheuscommunity/json-exporter, volumes: [./ops/json.yml:/config.yml] }\n")
+        .adding("ops/json.yml", "modules:\n  torrent:\n    metrics:\n      - " + setting + "\n");
   }
 
   @ParameterizedTest
@@ -102,6 +147,10 @@ class HarmlessChangesTest {
 
     assertThat(defects(Team.ON_COMPOSE, now))
         .isEqualTo(isMounted ? List.of() : List.of("broken-reference"));
+    assertThat(now.audit().findings())
+        .filteredOn(each -> each.message().startsWith("only the example of an override"))
+        .map(AuditFinding::level)
+        .isEqualTo(isMounted ? List.of(Level.NOTE) : List.of());
   }
 
   @Test

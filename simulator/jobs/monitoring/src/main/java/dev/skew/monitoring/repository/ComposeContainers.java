@@ -139,9 +139,7 @@ final class ComposeContainers {
                       mount.target(),
                       mayStandAlone ? new Mount(mount.target(), Optional.empty()) : mount));
     }
-    exampleMounts(own)
-        .map(Mount::target)
-        .forEach(target -> mounts.putIfAbsent(target, new Mount(target, Optional.empty())));
+    exampleMounts(own).forEach(mount -> mounts.putIfAbsent(mount.target(), mount));
     return List.copyOf(mounts.values());
   }
 
@@ -154,7 +152,14 @@ final class ComposeContainers {
             example ->
                 example.part("services", own.name).stream()
                     .map(service -> new Definition(own.name, service, example)))
-        .flatMap(this::mounts);
+        .flatMap(
+            example ->
+                mounts(example)
+                    .map(Mount::target)
+                    .map(
+                        target ->
+                            new Mount(
+                                target, Optional.empty(), Optional.of(example.service.origin()))));
   }
 
   /** An entry point in the Compose file also discards the command of the image. */

@@ -1,5 +1,6 @@
 package dev.skew.monitoring.repository;
 
+import dev.skew.monitoring.evidence.Origin;
 import java.util.Optional;
 
 /**
@@ -8,8 +9,9 @@ import java.util.Optional;
  * @param target the absolute path in the container
  * @param source the {@link ConfigFile#id} of the file, or the common start of those in the
  *     directory; empty if the content is not in the repository
+ * @param example its place in the example of a Compose override, if no other file has it
  */
-public record Mount(String target, Optional<String> source) {
+public record Mount(String target, Optional<String> source, Optional<Origin> example) {
   /**
    * No file name has this character, so the files inside other files have a namespace of their own.
    */
@@ -17,6 +19,10 @@ public record Mount(String target, Optional<String> source) {
 
   public Mount {
     target = FileNames.resolve("/", target);
+  }
+
+  public Mount(String target, Optional<String> source) {
+    this(target, source, Optional.empty());
   }
 
   /** The source for the entries of a ConfigMap or Secret. */

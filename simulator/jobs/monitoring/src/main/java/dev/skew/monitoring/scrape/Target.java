@@ -112,6 +112,13 @@ public record Target(
     return new Part(Part.Kind.TARGET, origin, address + " " + probed() + " " + workload);
   }
 
+  /** Whether its address has the default port of an exporter. */
+  public boolean hasPortOf(KnownExporter exporter) {
+    return address
+        .filter(each -> !each.port().isEmpty() && each.port().equals(exporter.port()))
+        .isPresent();
+  }
+
   public Optional<Address> probed() {
     return probedUrl.flatMap(Address::parse);
   }

@@ -136,8 +136,7 @@ public final class TargetPrograms {
    * Whether a target has the port of the blackbox exporter, or its job one of the usual modules.
    */
   public static boolean isSetUpForBlackbox(ScrapeConfig job, Target target) {
-    String port = KnownExporter.named(BLACKBOX).orElseThrow().port();
-    return target.address().filter(each -> each.port().equals(port)).isPresent()
+    return target.hasPortOf(KnownExporter.named(BLACKBOX).orElseThrow())
         || job.settings().stream()
             .flatMap(each -> each.texts("params", "module").stream())
             .anyMatch(module -> module.matches("(https?|tcp|icmp|dns|grpc)(_.*)?"));

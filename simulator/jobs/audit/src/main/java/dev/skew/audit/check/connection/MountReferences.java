@@ -37,6 +37,8 @@ record MountReferences(Wiring wiring) {
 
   private static final Pattern OTHER_DISCOVERY =
       Pattern.compile("static_configs|(?!file_)\\w+_sd_configs");
+  private static final Fact COPIES_EXAMPLE =
+      Origin.ASSUMED.says("each deployment copies the example of a Compose override");
   private static final String PROBER = "blackbox-exporter";
   private static final List<Program> PROGRAMS =
       List.of(
@@ -98,23 +100,51 @@ record MountReferences(Wiring wiring) {
             .flatMap(MountReferences::fileSettings)
             .filter(each -> each.text().startsWith("/"))
             .toList();
-    return Stream.concat(
-        settings.stream()
-            .filter(setting -> isUnmounted(setting, running))
-            .map(
-                setting ->
-                    unmounted(setting, Level.WARNING, running.get(0))
-                        .breaking(dependents.ofSetting(setting))),
-        configuration.items("scrape_configs").stream()
-            .flatMap(job -> checkTargetFiles(job, running)));
+    return Stream.of(
+            settings.stream()
+                .filter(setting -> isUnmounted(setting, running))
+                .map(
+                    setting ->
+                        unmounted(setting, Level.WARNING, running.get(0))
+                            .breaking(dependents.ofSetting(setting))),
+            configuration.items("scrape_configs").stream()
+                .flatMap(job -> checkTargetFiles(job, running)),
+            Stream.concat(
+                    settings.stream(),
+                    configuration.items("scrape_configs").stream()
+                        .flatMap(job -> targetPatterns(job).stream()))
+                .flatMap(setting -> checkExample(setting, running).stream()))
+        .flatMap(each -> each);
+  }
+
+  /** The example of an override has no effect until a deployment copies it. */
+  private static Optional<AuditFinding> checkExample(ConfigFile setting, List<Container> running) {
+    List<Mount> mounts =
+        running.stream()
+            .flatMap(each -> mountsFor(each, FileNames.resolve(pathIn(each), setting.text())))
+            .toList();
+    if (mounts.isEmpty() || mounts.stream().anyMatch(each -> each.example().isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        ConnectionChecks.BROKEN_REFERENCE
+            .note(
+                setting.origin(),
+                "only the example of an override mounts this file in " + running.get(0).name(),
+                "make sure that each deployment uses a copy of the example")
+            .because(mounts.get(0).example().orElseThrow().says("mounts " + mounts.get(0).target()))
+            .because(COPIES_EXAMPLE));
+  }
+
+  private static List<ConfigFile> targetPatterns(ConfigFile job) {
+    return job.items("file_sd_configs").stream()
+        .flatMap(each -> each.itemsOrPlaceholder("files").stream())
+        .toList();
   }
 
   /** Prometheus accepts a missing file of targets silently. A script can still copy one in. */
   private Stream<AuditFinding> checkTargetFiles(ConfigFile job, List<Container> running) {
-    List<ConfigFile> patterns =
-        job.items("file_sd_configs").stream()
-            .flatMap(each -> each.itemsOrPlaceholder("files").stream())
-            .toList();
+    List<ConfigFile> patterns = targetPatterns(job);
     List<ConfigFile> missing =
         patterns.stream().filter(each -> isUnmounted(each, running)).toList();
     boolean hasOtherTargets =
@@ -233,9 +263,19 @@ record MountReferences(Wiring wiring) {
             .flatMap(each -> each.items("secrets").stream())
             .map(each -> each.part("target").or(() -> each.part("source")).orElse(each).text())
             .map(name -> FileNames.resolve("/run/secrets/", name));
-    return !container.mountsAt(path).isEmpty()
-        || Stream.concat(secrets, container.mounts().stream().map(Mount::target))
-            .anyMatch(FileNames.glob(path).or(Placeholders::areIn));
+    return mountsFor(container, path).findAny().isPresent() || secrets.anyMatch(mayMatch(path));
+  }
+
+  /** The mounts that contain a path, and those that it may match as a pattern. */
+  private static Stream<Mount> mountsFor(Container container, String path) {
+    Predicate<String> mayMatch = mayMatch(path);
+    return Stream.concat(
+        container.mountsAt(path).stream(),
+        container.mounts().stream().filter(each -> mayMatch.test(each.target())));
+  }
+
+  private static Predicate<String> mayMatch(String pattern) {
+    return FileNames.glob(pattern).or(Placeholders::areIn);
   }
 
   /** Docker mounts an empty directory for a source that does not exist. */

@@ -10,12 +10,16 @@ import dev.skew.audit.trace.Trace;
 import dev.skew.monitoring.grafana.GrafanaRules;
 import java.util.List;
 
-/** Reports the alerts whose series are missing for one cause. */
-record MissingSeriesCheck(Presence.Cause cause, CheckInfo info) implements Check {
+/** Reports the alerts whose series are missing for one of the given causes. */
+record MissingSeriesCheck(List<Presence.Cause> causes, CheckInfo info) implements Check {
+  MissingSeriesCheck(Presence.Cause cause, CheckInfo info) {
+    this(List.of(cause), info);
+  }
+
   @Override
   public List<AuditFinding> run(Inspection inspection) {
     return inspection.shared(SeriesNeeds.class, SeriesNeeds::new).unmet().stream()
-        .filter(need -> need.gap().cause() == cause)
+        .filter(need -> causes.contains(need.gap().cause()))
         .map(this::finding)
         .toList();
   }

@@ -17,7 +17,7 @@ public final class SeriesChecks {
                   List.of(Stage.SCRAPE),
                   "A selector that no target satisfies, a metric of a common exporter that no job scrapes, or a metric that is named after a workload that no job scrapes. A blackbox probe supplies only the metrics `probe_*`, and `probe_success` has only the labels of the probed target.")),
           new MissingSeriesCheck(
-              Presence.Cause.NOT_EXPORTED,
+              List.of(Presence.Cause.NOT_EXPORTED, Presence.Cause.NOT_IN_CODE),
               CheckInfo.of(
                   "not-exported",
                   List.of(Stage.SCRAPE),
