@@ -1,25 +1,18 @@
 package dev.skew.audit.change;
 
-import dev.skew.audit.trace.Reliance;
+import dev.skew.audit.change.FeedReaders.Reader;
 import dev.skew.monitoring.evidence.Answer;
 import dev.skew.monitoring.evidence.Origin;
 import dev.skew.monitoring.evidence.Part;
 import dev.skew.monitoring.evidence.Spellings;
-import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.Repository;
-import dev.skew.monitoring.ruler.RemoteRuler;
-import dev.skew.monitoring.scrape.ScrapeConfig;
-import dev.skew.observe.lint.ExprTrees;
-import dev.skew.observe.promql.Expr.VectorSelector;
-import dev.skew.observe.promql.PromqlEngine;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,46 +22,7 @@ final class ScrapeLosses {
   private final List<Feed> earlier;
   private final List<Feed> current;
   private final Pairs<Feed> feeds;
-  private final List<Reader> readers;
-
-  /** An alert of both revisions, with the jobs and targets that supply it in each. */
-  private record Reader(Comparison.Passage passage, Supply before, Supply now) {
-
-    static Reader of(Comparison.Passage passage) {
-      return new Reader(
-          passage,
-          Supply.of(passage.before().trace().series().reliance()),
-          Supply.of(
-              passage.now().map(way -> way.trace().series().reliance()).orElse(Reliance.NONE)));
-    }
-
-    boolean usesServerOf(Feed feed) {
-      PrometheusServer server = passage.before().trace().server();
-      return RemoteRuler.of(server).isPresent() || Comparison.isSame(server, feed.server());
-    }
-
-    /** Whether it is like {@code up == 0}, which is written for no particular job. */
-    boolean watchesAnyTarget() {
-      return ExprTrees.walk(passage.earlier().rule().expression(), VectorSelector.class)
-          .allMatch(
-              each ->
-                  ScrapeConfig.isOfScrape(each.metric())
-                      && each.matchers().stream()
-                          .noneMatch(
-                              matcher -> matcher.name().equals("job") && !matcher.isNegated()));
-    }
-
-    /** A rule that now selects other series may have given up a job on purpose. */
-    boolean selectsTheSame() {
-      return selectorsOf(passage.earlier()).equals(selectorsOf(passage.current()));
-    }
-
-    private static List<String> selectorsOf(Answers.Alert alert) {
-      return ExprTrees.walk(alert.rule().expression(), VectorSelector.class)
-          .map(PromqlEngine::format)
-          .toList();
-    }
-  }
+  private final FeedReaders readers;
 
   ScrapeLosses(Comparison comparison, List<Comparison.Passage> passages) {
     this.comparison = comparison;
@@ -77,14 +31,6 @@ final class ScrapeLosses {
     this.current =
         comparison.currentFeeds().stream()
             .sorted(Comparator.comparing((Feed each) -> each.works().answer()).reversed())
-            .toList();
-    // An alert that has left its server has not lost a job, and is a loss of its own.
-    this.readers =
-        passages.stream()
-            .filter(each -> each.now().isPresent())
-            .filter(each -> !new NewJobSuspicion(comparison, each).explainsDoubt())
-            .map(Reader::of)
-            .filter(Reader::selectsTheSame)
             .toList();
     this.feeds =
         new Pairs<>(
@@ -96,6 +42,7 @@ final class ScrapeLosses {
                     List.of(serverOf(each), workloadOf(each), each.addresses(), each.endpoint()),
                 each -> List.of(workloadOf(each), each.job().name()),
                 each -> each.workload().isEmpty() ? each.addresses() : List.of(workloadOf(each))));
+    this.readers = new FeedReaders(comparison, passages, feeds.added());
   }
 
   /** Names the server of an earlier or a current feed as the current revision does. */
@@ -146,7 +93,8 @@ final class ScrapeLosses {
     if (successor.isEmpty() && (isReplacedNearby(feed) || hasTwin(feed))) {
       return Optional.empty();
     }
-    List<Reader> deprived = deprivedReaders(feed, reader -> feed.isAmong(reader.before.meant()));
+    List<Reader> deprived =
+        readers.deprivedOf(feed, reader -> feed.isAmong(reader.before().meant()));
     if (workload.isPresent() && !isScrapedOtherwise(feed)) {
       return Optional.of(unscraped(feed, workload.get(), sameJob, deprived));
     }
@@ -304,14 +252,14 @@ final class ScrapeLosses {
             && (successor.jobLabels().equals(feed.jobLabels())
                 || successor.jobLabels().contains(Optional.<String>empty()));
     List<Reader> deprived =
-        deprivedReaders(
+        readers.deprivedOf(
             feed,
             reader ->
                 (!isFoundAgain
-                        && feed.isAmong(reader.before.meant())
-                        && !successor.isAmong(reader.now.possible()))
-                    || (feed.isAmong(reader.before.possible())
-                        && reader.passage.current().metrics().stream()
+                        && feed.isAmong(reader.before().meant())
+                        && !successor.isAmong(reader.now().possible()))
+                    || (feed.isAmong(reader.before().possible())
+                        && reader.passage().current().metrics().stream()
                             .anyMatch(metric -> successor.drops(metric) && !feed.drops(metric))));
     return deprived.isEmpty()
         ? Optional.empty()
@@ -322,9 +270,9 @@ final class ScrapeLosses {
   private Optional<Loss> lostLabel(Feed feed, Feed successor) {
     LostLabels labels = new LostLabels(feed, successor, comparison.now().wiring().hosts());
     Map<LostLabels.Lost, List<Reader>> deprived = new LinkedHashMap<>();
-    for (Reader reader : deprivedReaders(feed, each -> feed.isAmong(each.before.possible()))) {
+    for (Reader reader : readers.deprivedOf(feed, each -> feed.isAmong(each.before().possible()))) {
       labels
-          .of(reader.passage)
+          .of(reader.passage())
           .ifPresent(lost -> deprived.computeIfAbsent(lost, key -> new ArrayList<>()).add(reader));
     }
     return deprived.entrySet().stream()
@@ -339,26 +287,6 @@ final class ScrapeLosses {
         .min(Comparator.comparing(Loss::kind));
   }
 
-  /** The readers that lose a feed, and for which the change adds no other. */
-  private List<Reader> deprivedReaders(Feed feed, Predicate<Reader> losesFeed) {
-    List<Reader> losing =
-        readers.stream().filter(each -> each.usesServerOf(feed) && losesFeed.test(each)).toList();
-    if (losing.isEmpty()) {
-      return losing;
-    }
-    List<Feed> added =
-        feeds.added().stream()
-            .filter(each -> each.works().answer() == Answer.YES)
-            .filter(
-                each ->
-                    !each.job().name().equals(feed.job().name())
-                        || (feed.isDiscovered() && each.workload().isPresent()))
-            .toList();
-    return losing.stream()
-        .filter(reader -> added.stream().noneMatch(each -> each.isAmong(reader.now.meant())))
-        .toList();
-  }
-
   /** A host that another job still watches has not been retired together with its target. */
   private List<Loss> lostTargets(Feed feed, Feed successor) {
     if (new Discovery(successor.job()).isNewTo(feed.server())) {
@@ -368,12 +296,12 @@ final class ScrapeLosses {
     for (RemovedTarget removed :
         RemovedTarget.between(feed, successor, onServerOf(feed).toList())) {
       List<Reader> deprived =
-          deprivedReaders(
+          readers.deprivedOf(
               feed,
               reader ->
                   !reader.watchesAnyTarget()
-                      && reader.before.meant().contains(feed.job().part())
-                      && reader.before.meant().contains(removed.target().part()));
+                      && reader.before().meant().contains(feed.job().part())
+                      && reader.before().meant().contains(removed.target().part()));
       String effect =
           "takes the target %s from %s".formatted(removed.address(), Loss.ALERTS)
               + removed
@@ -398,7 +326,7 @@ final class ScrapeLosses {
           "points %s at the port %s, which no other line names".formatted(job, port.get());
       return Optional.of(loss(Loss.Kind.REGRESSION, effect, feed, now, List.of()));
     }
-    List<Reader> wired = wiredReaders(feed);
+    List<Reader> wired = readers.wiredThrough(feed);
     Optional<String> moved =
         wired.isEmpty()
             ? Optional.empty()
@@ -431,13 +359,6 @@ final class ScrapeLosses {
                 now,
                 List.of()))
         : Optional.empty();
-  }
-
-  private List<Reader> wiredReaders(Feed feed) {
-    return readers.stream()
-        .filter(each -> each.usesServerOf(feed) && feed.isAmong(each.before.meant()))
-        .filter(each -> each.passage.before().isWired() == Answer.YES && !each.watchesAnyTarget())
-        .toList();
   }
 
   /** A port that moves in the job alone has not moved in the workload. */
@@ -474,7 +395,7 @@ final class ScrapeLosses {
         kind,
         effect,
         feed.workload().map(Workloads.Workload::name).orElse(feed.job().name()),
-        deprived.stream().map(each -> each.passage.current().name()).distinct().toList(),
+        deprived.stream().map(each -> each.passage().current().name()).distinct().toList(),
         successor.stream()
             .flatMap(
                 each -> Stream.concat(Stream.of(each.job().part()), each.targetParts().stream()))
