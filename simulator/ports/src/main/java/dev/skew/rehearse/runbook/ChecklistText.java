@@ -57,8 +57,13 @@ public final class ChecklistText {
         .results()
         .map(found -> found.group(1))
         .distinct()
-        .filter(name -> !commands.contains(name + "="))
+        .filter(name -> !sets(commands, name))
         .toList();
+  }
+
+  /** An argument such as {@code TIMEOUT=$TIMEOUT} only passes the variable on. */
+  private static boolean sets(String commands, String name) {
+    return Pattern.compile("\\b%1$s=(?!\\$%1$s\\b)".formatted(name)).matcher(commands).find();
   }
 
   private static void append(StringBuilder text, String runbook, int number, Item item) {
