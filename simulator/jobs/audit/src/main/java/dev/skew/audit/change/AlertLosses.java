@@ -59,6 +59,7 @@ record AlertLosses(Comparison comparison, Comparison.Passage passage, MutedPages
   private Optional<Loss> withSameAnswers(Answers.Way now) {
     return Stream.of(
             new LostObjects(comparison, passage).find(),
+            comparison.lostDefinitions().find(passage),
             new ReplacedMetrics(comparison, passage, now).find(),
             new ComposeProfiles(comparison, passage, now).find(),
             new InvertedCondition(passage).find(),

@@ -22,6 +22,7 @@ final class Comparison {
   private final Pairs<Workloads.Workload> workloads;
   private final List<Feed> earlierFeeds;
   private final List<Feed> currentFeeds;
+  private final LostDefinitions lostDefinitions;
 
   /** The way of an alert through one server before a change, and the way that takes its place. */
   record Passage(
@@ -50,6 +51,7 @@ final class Comparison {
     this.workloads = earlierWorkloads.pairWith(currentWorkloads);
     this.earlierFeeds = Feed.allOf(before, earlierWorkloads);
     this.currentFeeds = Feed.allOf(now, currentWorkloads);
+    this.lostDefinitions = new LostDefinitions(before, now);
     this.servers = pairServers();
     this.alerts = pairAlerts();
   }
@@ -132,6 +134,10 @@ final class Comparison {
 
   List<Feed> currentFeeds() {
     return currentFeeds;
+  }
+
+  LostDefinitions lostDefinitions() {
+    return lostDefinitions;
   }
 
   /** The passages of the alerts that both revisions have, and that could notify before. */

@@ -34,12 +34,13 @@ record NewJobSuspicion(Comparison comparison, Comparison.Passage passage) {
     return current.size() > earlier.size() && current.containsAll(earlier);
   }
 
-  /** Whether the rule reads no new metric, and the code has lost the name of none. */
+  /** Whether the rule reads no new metric, and neither the code nor an exporter has lost one. */
   private boolean keepsItsMetrics() {
     List<String> metrics = passage.current().metrics();
     SourceCode earlier = comparison.before().revision().code();
     SourceCode current = comparison.now().revision().code();
     return passage.earlier().metrics().containsAll(metrics)
-        && metrics.stream().filter(earlier::mayDefine).allMatch(current::mayDefine);
+        && metrics.stream().filter(earlier::mayDefine).allMatch(current::mayDefine)
+        && comparison.lostDefinitions().find(passage).isEmpty();
   }
 }

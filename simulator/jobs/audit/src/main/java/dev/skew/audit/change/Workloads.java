@@ -138,7 +138,7 @@ final class Workloads {
           .limit(1)
           .toList();
     }
-    if (target.probedUrl().isPresent()) {
+    if (new Discovery(job).isProbe(target)) {
       return List.of();
     }
     return target

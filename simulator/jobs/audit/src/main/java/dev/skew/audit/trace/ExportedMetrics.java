@@ -24,11 +24,10 @@ final class ExportedMetrics {
       Origin.ASSUMED.says("an exporter runs with the flags that these files give it");
 
   private final Wiring wiring;
-  private final CustomMetrics custom;
   private final Scrapes scrapes;
   private final PrometheusServer server;
   private final Installations installations;
-  private final Map<String, Boolean> mentionedFlags = new HashMap<>(); // never iterated
+  private final Map<String, Boolean> mentioned = new HashMap<>(); // never iterated
 
   /** A metric, and the installations of its exporter that a selector reads. */
   private record Supply(
@@ -45,8 +44,7 @@ final class ExportedMetrics {
     }
   }
 
-  ExportedMetrics(PrometheusServer server, Wiring wiring, Scrapes scrapes, CustomMetrics custom) {
-    this.custom = custom;
+  ExportedMetrics(PrometheusServer server, Wiring wiring, Scrapes scrapes) {
     this.server = server;
     this.wiring = wiring;
     this.scrapes = scrapes;
@@ -249,7 +247,7 @@ final class ExportedMetrics {
     supply.all.forEach(each -> evidence.add(each.origin().says("runs without it")));
     evidence.add(KEEPS_FLAGS);
     // A file that was not applied, such as a template or an override, may turn it on.
-    boolean isFlagElsewhere = mentionedFlags.computeIfAbsent(collector.flag(), this::isMentioned);
+    boolean isFlagElsewhere = mentions("--" + Pattern.quote(collector.flag()) + "(?![\\w.-])");
     return Presence.missing(
         new Presence.Gap(
             Presence.Cause.DROPPED_METRIC,
@@ -259,13 +257,26 @@ final class ExportedMetrics {
         evidence);
   }
 
-  private boolean isMentioned(String flag) {
-    return wiring
-        .repository()
-        .mentions(Pattern.compile("--" + Pattern.quote(flag) + "(?![\\w.-])"));
+  private boolean isDefinedByTeam(Supply supply) {
+    return supply.catalog.additions().isPresent() && isInScriptOrQuery(supply.metric);
   }
 
-  private boolean isDefinedByTeam(Supply supply) {
-    return supply.catalog.additions().isPresent() && custom.isInScriptOrQuery(supply.metric);
+  /** A script writes the whole name; the name of a query and of a column add up to it. */
+  private boolean isInScriptOrQuery(String metric) {
+    if (mentions("(HELP|TYPE|echo|printf?)\\W+(-\\w\\W+)?" + metric + "\\b")) {
+      return true;
+    }
+    for (int cut = metric.lastIndexOf('_'); cut > 0; cut = metric.lastIndexOf('_', cut - 1)) {
+      if (mentions("^\\s*\"?" + metric.substring(0, cut) + "\"?:")
+          && mentions("- *" + metric.substring(cut + 1) + "\"?:")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean mentions(String pattern) {
+    return mentioned.computeIfAbsent(
+        pattern, key -> wiring.repository().mentions(Pattern.compile(key)));
   }
 }

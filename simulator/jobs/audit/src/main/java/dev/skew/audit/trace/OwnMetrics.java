@@ -28,15 +28,15 @@ final class OwnMetrics {
 
   private final Wiring wiring;
   private final SourceCode code;
-  private final CustomMetrics custom;
+  private final ServedDefinitions served;
 
   /** The families of which the code names a metric that a rule reads. Null until it is needed. */
   private @Nullable Set<String> defined;
 
-  OwnMetrics(Wiring wiring, SourceCode code, CustomMetrics custom) {
+  OwnMetrics(Wiring wiring, SourceCode code, ServedDefinitions served) {
     this.wiring = wiring;
     this.code = code;
-    this.custom = custom;
+    this.served = served;
   }
 
   /**
@@ -62,7 +62,7 @@ final class OwnMetrics {
     if (code.lacksClient()) {
       return withoutClient(best.scrapes());
     }
-    if (code.mayDefine(metric) || custom.isInSettings(metric, request, this::runsOwnCode)) {
+    if (code.mayDefine(metric) || isInSettings(metric, request)) {
       return Optional.empty();
     }
     Fact unnamed = best.scrapes().get(0).job().origin().says("no source file has " + metric);
@@ -84,6 +84,10 @@ final class OwnMetrics {
     return isOwn || (isOwnFamily && best.scrapes().stream().noneMatch(Scrape::isPresumed))
         ? Optional.of(suspicion(reason, unnamed))
         : Optional.empty();
+  }
+
+  private boolean isInSettings(String metric, SeriesRequest request) {
+    return served.of(metric, request.matchers()).stream().anyMatch(each -> !each.isGeneral());
   }
 
   private Optional<Presence> withoutClient(List<Scrape> scrapes) {

@@ -14,6 +14,7 @@ import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.prometheus.RulePatterns;
 import dev.skew.monitoring.repository.Subject;
 import dev.skew.monitoring.rules.RuleUnit;
+import dev.skew.monitoring.scrape.ExporterSettings;
 import dev.skew.monitoring.scrape.KnownExporter;
 import dev.skew.monitoring.scrape.MetricFamily;
 import dev.skew.monitoring.scrape.ScrapeConfig;
@@ -77,9 +78,9 @@ public final class ScrapedSeries implements SeriesLookup {
     this.missing = new MissingTargets(server, wiring, scrapes);
     this.unscraped = new UnscrapedPrograms(server, wiring, scrapes);
     this.probes = new ProbeLabels(scrapes, missing);
-    CustomMetrics custom = new CustomMetrics(wiring, scrapes);
-    this.own = new OwnMetrics(wiring, code, custom);
-    this.exported = new ExportedMetrics(server, wiring, scrapes, custom);
+    ExporterSettings settings = new ExporterSettings(wiring.repository());
+    this.own = new OwnMetrics(wiring, code, new ServedDefinitions(scrapes, wiring, settings));
+    this.exported = new ExportedMetrics(server, wiring, scrapes);
     this.stateMetrics = new StateMetrics(server, wiring);
     this.relabelsMetrics =
         server.jobs().stream().anyMatch(job -> !job.metricRelabeling().steps().isEmpty());

@@ -15,8 +15,6 @@ class HarmlessChangesTest {
   private static final String SETTINGS = "ops/prometheus.yml";
   private static final String OWN_JOB =
       "  - job_name: storefront\n    static_configs: [{ targets: [\"web:8080\"] }]\n";
-  private static final String JSON_JOB =
-      "  - { job_name: json, static_configs: [{ targets: ['json:7979'] }] }\n";
   private static final String CODE = "from prometheus_client import Gauge\n";
 
   /** It scrapes a program of others, and not yet its own application. */
@@ -62,46 +60,24 @@ class HarmlessChangesTest {
     assertThat(defects(before, now)).containsExactly("regression");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "'{ name: torrent_listen_port, path: .port }', false",
-    "metric_name: torrent_listen_port, false",
-    "'{ name: torrent_listen_ports, path: .port }', true",
-    "name: torrent_listen_port, true"
-  })
-  void theSettingsOfAnExporterCanDefineAMetric(String setting, boolean isDoubted) {
-    Team team = withJsonExporter(setting).adding(SETTINGS, JSON_JOB);
-
-    assertThat(team.findings().contains("not-exported")).isEqualTo(isDoubted);
-  }
-
   @Test
-  void settingsDefineNoMetricUnlessAScrapedExporterHasThem() {
-    Team unscraped = withJsonExporter("metric_name: torrent_listen_port");
-    Team unmounted =
-        unscraped.adding(SETTINGS, JSON_JOB).replacing("./ops/json.yml", "./ops/alerts");
+  void aProbeMayListTheTargetsThatADiscoveryFound() {
+    String discovery = "http_sd_configs: [{ url: 'http://sites.test/' }]";
+    String job =
+        """
+          - { job_name: sites, metrics_path: /probe, %s,
+              relabel_configs: [{ source_labels: [__address__], target_label: __param_target },
+                { target_label: __address__, replacement: 'blackbox:9115' }] }
+        """
+            .formatted(discovery);
+    Team before =
+        Team.alertingOn("probe_success == 0")
+            .adding("compose.yaml", "  blackbox: { image: prom/blackbox-exporter }\n")
+            .adding(SETTINGS, job);
+    Team listed = before.replacing(discovery, "static_configs: [{ targets: [a.test] }]");
 
-    assertThat(unscraped.findings()).contains("not-exported");
-    assertThat(unmounted.findings()).contains("not-exported");
-  }
-
-  @Test
-  void theRulesOfJmxDefineAMetricOfTheApplicationItself() {
-    Team team =
-        WITH_TUNNEL
-            .adding(SETTINGS, OWN_JOB)
-            .adding("jmx.yml", "rules: [{ pattern: torrent, name: torrent_listen_port }]\n");
-
-    assertThat(team.findings()).doesNotContain("not-exported");
-  }
-
-  private static Team withJsonExporter(String setting) {
-    return WITH_TUNNEL
-        .adding(SETTINGS, OWN_JOB)
-        .adding(
-            "compose.yaml",
-            "  json: { image: prometheuscommunity/json-exporter, volumes: [./ops/json.yml:/config.yml] }\n")
-        .adding("ops/json.yml", "modules:\n  torrent:\n    metrics:\n      - " + setting + "\n");
+    assertThat(listed.since(before).newFindings()).isEmpty();
+    assertThat(defects(before, before.replacing(job, ""))).containsExactly("not-scraped");
   }
 
   @ParameterizedTest

@@ -1,0 +1,55 @@
+package dev.skew.monitoring.scrape;
+
+import dev.skew.monitoring.repository.ConfigFile;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A metric that the settings of an exporter define.
+ *
+ * @param name can hold references to the groups of a match, such as {@code $1}
+ * @param entry its entry in the settings
+ * @param module the module that a job must request from the JSON exporter
+ * @param isEmbedded whether the settings are a text inside another file, such as a ConfigMap
+ */
+public record DefinedMetric(
+    Exporter exporter, String name, ConfigFile entry, Optional<String> module, boolean isEmbedded) {
+  private static final Pattern REFERENCE = Pattern.compile("\\$(\\d+|\\{\\w+})");
+
+  /** The exporters that take the names of their metrics from their settings. */
+  public enum Exporter {
+    JSON("json", "7979"),
+    SQL("sql", "9399"),
+    STATSD("statsd", "9102"),
+    JMX("jmx", "5556");
+
+    private final String word;
+    private final String port;
+
+    Exporter(String word, String port) {
+      this.word = word;
+      this.port = port;
+    }
+
+    /** Whether the names or the port of a target suggest this exporter. */
+    public boolean seemsToRunAt(Target target, TargetPrograms.Program program) {
+      return target.port().equals(port)
+          || program.names().stream()
+              .anyMatch(name -> name.toLowerCase(Locale.ROOT).contains(word));
+    }
+  }
+
+  /** Whether the name is too general to tell which metrics it produces, such as {@code $1_$2}. */
+  public boolean isGeneral() {
+    return name.startsWith("$");
+  }
+
+  /** Whether it can produce a metric, or one of the series of a counter or a histogram. */
+  public boolean mayProduce(String metric) {
+    String literal = REFERENCE.matcher(name).replaceAll("\0").replaceAll("[^\\w:\0]", "_");
+    boolean addsSuffix = exporter == Exporter.JMX || exporter == Exporter.STATSD;
+    return metric.matches(
+        literal.replace("\0", ".*") + (addsSuffix ? "(_total|_sum|_count|_bucket)?" : ""));
+  }
+}

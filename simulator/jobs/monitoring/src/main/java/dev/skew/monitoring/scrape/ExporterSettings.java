@@ -1,0 +1,166 @@
+package dev.skew.monitoring.scrape;
+
+import dev.skew.monitoring.evidence.Placeholders;
+import dev.skew.monitoring.repository.ConfigFile;
+import dev.skew.monitoring.repository.FileNames;
+import dev.skew.monitoring.repository.Repository;
+import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the metrics that the settings of the exporters for JSON, SQL, StatsD and JMX define. */
+public final class ExporterSettings {
+
+  /** Only a text with one of these keys is parsed. */
+  private static final Pattern KEY =
+      Pattern.compile(
+          "\\b(metric_name|collectors|mappings|pattern|modules)\"?:|\\bpath\"?: *[\"']?[{$]");
+
+  private final Repository repository;
+
+  /** Null until it is needed. */
+  private @Nullable List<DefinedMetric> metrics;
+
+  /** A part of a file, or of a text inside a file. */
+  private record Section(ConfigFile content, boolean isDocument, boolean isEmbedded) {
+
+    DefinedMetric define(Exporter exporter, String name, ConfigFile entry) {
+      return new DefinedMetric(exporter, name, entry, Optional.empty(), isEmbedded);
+    }
+  }
+
+  public ExporterSettings(Repository repository) {
+    this.repository = repository;
+  }
+
+  /** The definitions that can produce a metric. Those of unused SQL collectors are left out. */
+  public List<DefinedMetric> definitionsOf(String metric) {
+    if (metrics == null) {
+      metrics = read(sections());
+    }
+    return metrics.stream().filter(each -> each.mayProduce(metric)).toList();
+  }
+
+  private List<Section> sections() {
+    List<Section> ofFiles =
+        repository.files().keySet().stream()
+            .filter(name -> name.matches(".*\\.ya?ml"))
+            .filter(name -> repository.linesOf(name).stream().anyMatch(KEY.asPredicate()))
+            .flatMap(name -> repository.documentsOf(name).stream())
+            .flatMap(document -> sectionsOf(document, /* isEmbedded= */ false))
+            .toList();
+    Stream<Section> embedded =
+        ofFiles.stream()
+            .map(Section::content)
+            .filter(value -> value.text().contains("\n") && KEY.matcher(value.text()).find())
+            .flatMap(value -> Repository.parse(value, value.text()).stream())
+            .flatMap(document -> sectionsOf(document, /* isEmbedded= */ true));
+    return Stream.concat(ofFiles.stream(), embedded).toList();
+  }
+
+  /** The first of the descendants is the document itself. */
+  private static Stream<Section> sectionsOf(ConfigFile document, boolean isEmbedded) {
+    return Stream.concat(
+        Stream.of(new Section(document, /* isDocument= */ true, isEmbedded)),
+        document
+            .descendants()
+            .skip(1)
+            .map(part -> new Section(part, /* isDocument= */ false, isEmbedded)));
+  }
+
+  private static List<DefinedMetric> read(List<Section> sections) {
+    List<String> usedCollectors =
+        sections.stream().flatMap(ExporterSettings::usedCollectors).toList();
+    return sections.stream()
+        .flatMap(
+            section ->
+                Stream.of(
+                        ofJson(section),
+                        ofSql(section, usedCollectors),
+                        ofStatsd(section),
+                        ofJmx(section))
+                    .flatMap(each -> each))
+        .toList();
+  }
+
+  /** Releases before 0.5 have no modules. */
+  private static Stream<DefinedMetric> ofJson(Section section) {
+    ConfigFile content = section.content;
+    Stream<DefinedMetric> ofModules =
+        content.entries("modules").entrySet().stream()
+            .flatMap(each -> ofModule(each.getValue(), Optional.of(each.getKey()), section));
+    return section.isDocument
+        ? Stream.concat(ofModules, ofModule(content, Optional.empty(), section))
+        : ofModules;
+  }
+
+  /** An entry of the type {@code object} has a metric for each of its values. */
+  private static Stream<DefinedMetric> ofModule(
+      ConfigFile module, Optional<String> name, Section section) {
+    List<DefinedMetric> metrics = new ArrayList<>();
+    for (ConfigFile entry : module.items("metrics")) {
+      if (entry.has("name") && entry.has("path")) {
+        List<String> suffixes =
+            entry.text("type").equals("object")
+                ? entry.entries("values").keySet().stream().map(key -> "_" + key).toList()
+                : List.of("");
+        suffixes.forEach(
+            suffix ->
+                metrics.add(
+                    new DefinedMetric(
+                        Exporter.JSON,
+                        entry.text("name") + suffix,
+                        entry,
+                        name,
+                        section.isEmbedded)));
+      }
+    }
+    return metrics.stream();
+  }
+
+  /** The patterns by which the target or the jobs of an SQL exporter select their collectors. */
+  private static Stream<String> usedCollectors(Section section) {
+    return Stream.concat(
+            section.content.part("target").stream(), section.content.items("jobs").stream())
+        .flatMap(each -> each.texts("collectors").stream());
+  }
+
+  /** Files that select no collector at all do not show which ones are used. */
+  private static Stream<DefinedMetric> ofSql(Section section, List<String> usedCollectors) {
+    String collector = section.content.text("collector_name");
+    boolean mayBeUsed =
+        collector.isEmpty()
+            || usedCollectors.isEmpty()
+            || usedCollectors.stream()
+                .anyMatch(each -> Placeholders.areIn(each) || FileNames.glob(each).test(collector));
+    return section.content.items("metrics").stream()
+        .filter(entry -> mayBeUsed && entry.has("metric_name"))
+        .map(entry -> section.define(Exporter.SQL, entry.text("metric_name"), entry));
+  }
+
+  private static Stream<DefinedMetric> ofStatsd(Section section) {
+    return section.content.items("mappings").stream()
+        .filter(
+            entry ->
+                entry.has("match") && entry.has("name") && !entry.text("action").equals("drop"))
+        .map(entry -> section.define(Exporter.STATSD, entry.text("name"), entry));
+  }
+
+  /** A rule without a name keeps the names of the beans, which the files do not show. */
+  private static Stream<DefinedMetric> ofJmx(Section section) {
+    boolean isLowercase = section.content.isTrue("lowercaseOutputName");
+    return section.content.items("rules").stream()
+        .filter(entry -> entry.has("pattern"))
+        .map(
+            entry -> {
+              String name = entry.textOr("name", "$0");
+              return section.define(
+                  Exporter.JMX, isLowercase ? name.toLowerCase(Locale.ROOT) : name, entry);
+            });
+  }
+}
