@@ -47,7 +47,8 @@
   hint: compare the clocks of all nodes (dashboard clock-skew, ntpq -p)
   repair: >-
     restart the time daemon, which steps the clock (ssh {node} sudo systemctl restart ntp). On a host with chrony, restart
-    that instead (ssh {node} sudo systemctl restart chronyd)
+    that instead (ssh {node} sudo systemctl restart chronyd). A store with last-write-wins also needs a restart if its clock
+    was ahead (kubectl delete pod {node}), and loses new writes until the time has passed its stored timestamps
 - label: mixed-versions
   order: 70
   description: nodes run different versions
