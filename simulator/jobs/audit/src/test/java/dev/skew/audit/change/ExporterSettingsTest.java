@@ -143,6 +143,14 @@ class ExporterSettingsTest {
         .isEqualTo(check == null ? List.of() : List.of(check));
   }
 
+  @ParameterizedTest
+  @CsvSource({"STATSD, true", "JMX, true", "SQL, false", "JSON, false"})
+  void someExportersAddTheSuffixesOfAHistogram(Exporter exporter, boolean isDefined) {
+    Team team = exporter.teamWithCode().replacing("_depth > 100", "_depth_sum > 100");
+
+    assertThat(team.findings().contains("not-exported")).isNotEqualTo(isDefined);
+  }
+
   @Test
   void settingsCanMoveIntoTheComposeFile() {
     Team before = Exporter.STATSD.team();

@@ -1,9 +1,11 @@
 package dev.skew.monitoring.scrape;
 
 import dev.skew.monitoring.repository.ConfigFile;
+import dev.skew.monitoring.repository.FileNames;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A metric that the settings of an exporter define.
@@ -16,6 +18,7 @@ import java.util.regex.Pattern;
 public record DefinedMetric(
     Exporter exporter, String name, ConfigFile entry, Optional<String> module, boolean isEmbedded) {
   private static final Pattern REFERENCE = Pattern.compile("\\$(\\d+|\\{\\w+})");
+  private static final Pattern SUFFIX = Pattern.compile("_(total|sum|count|bucket)$");
 
   /** The exporters that take the names of their metrics from their settings. */
   public enum Exporter {
@@ -47,9 +50,9 @@ public record DefinedMetric(
 
   /** Whether it can produce a metric, or one of the series of a counter or a histogram. */
   public boolean mayProduce(String metric) {
-    String literal = REFERENCE.matcher(name).replaceAll("\0").replaceAll("[^\\w:\0]", "_");
+    String pattern = REFERENCE.matcher(name).replaceAll("*").replaceAll("[^\\w:*]", "_");
     boolean addsSuffix = exporter == Exporter.JMX || exporter == Exporter.STATSD;
-    return metric.matches(
-        literal.replace("\0", ".*") + (addsSuffix ? "(_total|_sum|_count|_bucket)?" : ""));
+    String stem = addsSuffix ? SUFFIX.matcher(metric).replaceFirst("") : metric;
+    return Stream.of(metric, stem).anyMatch(FileNames.glob(pattern));
   }
 }
