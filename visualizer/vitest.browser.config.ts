@@ -5,7 +5,7 @@ export default defineConfig({
   test: {
     include: [process.env["SKEW_PICTURES"] ? "test/pictures.ts" : "test/**/*.e2e.ts"],
     // Timeouts only end tests that hang, so they allow for a busy machine.
-    testTimeout: 300_000,
+    testTimeout: 600_000,
     hookTimeout: 300_000,
     expect: { poll: { timeout: 120_000, interval: 200 } },
     isolate: false, // all files share one browser

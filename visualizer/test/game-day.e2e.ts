@@ -14,9 +14,6 @@ import { enter, focusTerminal, screen } from "./terminal";
 const INCIDENT = { drill: "member-down", seed: 3, hosted: true };
 const MARKUP = "<img src=x> **one** member is down";
 
-/** Four browsers and two starts of a server share the machine. */
-const GAME_DAY_MILLIS = 600_000;
-
 interface Hosted {
   id: string;
   token: string;
@@ -147,7 +144,6 @@ async function sayWithoutReply(page: Page, text: string): Promise<void> {
 
 soakTest(
   "a trainer and three trainees play an incident across a crash of the server",
-  { timeout: GAME_DAY_MILLIS },
   async ({ open }) => {
     const skew = await hostSkew();
     const server = skew.directUrl;

@@ -107,7 +107,7 @@ async function importPostmortem(page: Page, fault: string): Promise<void> {
   await page.getByRole("img", { name: "Chart of etcd members with a leader" }).waitFor();
 }
 
-soakTest("a cause of the catalog inserts its steps", { timeout: 600_000 }, async ({ open }) => {
+soakTest("a cause of the catalog inserts its steps", async ({ open }) => {
   const page = await open("/incidents", { width: 1400 });
   await page.getByLabel("Timeline", { exact: true }).fill(POOL_LEAK);
   await page.getByRole("button", { name: "Import" }).click();
@@ -160,7 +160,6 @@ soakTest("a cause of the catalog inserts its steps", { timeout: 600_000 }, async
 
 soakTest(
   "the guide leads from a postmortem through its steps to action items and a drill",
-  { timeout: 600_000 },
   async ({ open }) => {
     const page = await open("/incidents", { width: 1400 });
     const requested: string[] = [];
@@ -228,7 +227,6 @@ soakTest(
 
 soakTest(
   "settings are ranked, and an edited file and a harmful item are judged",
-  { timeout: 600_000 },
   async ({ open }) => {
     const page = await open("/incidents", { width: 1400 });
     await page.getByLabel("Timeline", { exact: true }).fill(LOCK_QUEUE);
