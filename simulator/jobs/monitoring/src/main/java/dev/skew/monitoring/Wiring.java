@@ -28,6 +28,7 @@ import dev.skew.monitoring.ruler.DataSources;
 import dev.skew.monitoring.ruler.RemoteRuler;
 import dev.skew.monitoring.rules.RuleUnit;
 import dev.skew.monitoring.rules.RuleUnits;
+import dev.skew.monitoring.scrape.ExporterSettings;
 import dev.skew.monitoring.scrape.Hosts;
 import dev.skew.monitoring.scrape.KubernetesDiscovery;
 import dev.skew.monitoring.scrape.ScrapeConfig;
@@ -48,6 +49,7 @@ import java.util.stream.Stream;
 public record Wiring(
     Deployment deployment,
     Hosts hosts,
+    ExporterSettings exporterSettings,
     List<RuleUnit> units,
     List<PrometheusServer> servers,
     Operator operator,
@@ -93,6 +95,7 @@ public record Wiring(
     return new Wiring(
         deployment,
         hosts,
+        new ExporterSettings(repository),
         units,
         servers,
         operator,

@@ -25,13 +25,6 @@ record Discovery(ScrapeConfig job) {
         && target.presumedNames().isEmpty();
   }
 
-  /** Whether a target stands for what an exporter tests, even if the files do not list that. */
-  boolean isProbe(Target target) {
-    return target.probedUrl().isPresent()
-        || (target.address().isPresent()
-            && job.settings().filter(each -> each.mentions(Target.PROBED)).isPresent());
-  }
-
   /** The keys of the discoveries, such as {@code docker_sd_configs}. */
   List<String> mechanisms() {
     return job.settings().stream()

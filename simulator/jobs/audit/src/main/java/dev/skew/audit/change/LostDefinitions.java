@@ -7,6 +7,9 @@ import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.Repository;
 import dev.skew.monitoring.scrape.DefinedMetric;
 import dev.skew.monitoring.scrape.ExporterSettings;
+import dev.skew.monitoring.scrape.KnownExporter;
+import dev.skew.monitoring.scrape.MetricFamily;
+import dev.skew.monitoring.scrape.ScrapeConfig;
 import dev.skew.observe.promql.Expr.VectorSelector;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
@@ -22,20 +25,21 @@ final class LostDefinitions {
   /** The definitions of one revision. */
   private static final class Definitions {
     private final Answers answers;
-    private final ExporterSettings settings;
     private final IdentityHashMap<PrometheusServer, ServedDefinitions> byServer =
         new IdentityHashMap<>(); // never iterated
 
     Definitions(Answers answers) {
       this.answers = answers;
-      this.settings = new ExporterSettings(answers.wiring().repository());
+    }
+
+    ExporterSettings settings() {
+      return answers.wiring().exporterSettings();
     }
 
     List<DefinedMetric> servedTo(Answers.Way way, VectorSelector selector) {
       return byServer
           .computeIfAbsent(
-              way.trace().server(),
-              server -> new ServedDefinitions(server, answers.wiring(), settings))
+              way.trace().server(), server -> new ServedDefinitions(server, answers.wiring()))
           .of(selector.metric(), selector.matchers());
     }
 
@@ -67,20 +71,21 @@ final class LostDefinitions {
   private Optional<Loss> lossOf(
       VectorSelector selector, Comparison.Passage passage, Answers.Way way) {
     String metric = selector.metric();
+    List<DefinedMetric> served = before.servedTo(passage.before(), selector);
     Optional<DefinedMetric> earlier =
-        before.servedTo(passage.before(), selector).stream()
+        served.stream()
             .filter(each -> !each.isGeneral())
-            .findFirst();
+            .findFirst()
+            .or(() -> served.stream().filter(any -> !hasKnownAuthor(metric)).findFirst());
     if (earlier.isEmpty() || hasOtherSource(selector, way)) {
       return Optional.empty();
     }
     List<DefinedMetric> current = now.servedTo(way, selector);
-    if (current.stream().anyMatch(each -> !each.isGeneral())) {
+    String name = earlier.get().name();
+    if (current.stream().anyMatch(each -> !each.isGeneral() || each.name().equals(name))) {
       return Optional.empty();
     }
-    // A general rule may produce the name, and a template may have taken the definition over.
-    String name = earlier.get().name();
-    boolean mayRemain = !current.isEmpty() || now.linesWith(name) > before.linesWith(name);
+    boolean mayRemain = !current.isEmpty() || mayRemainWithout(earlier.get());
     return Optional.of(
         new Loss(
             mayRemain ? Loss.Kind.UNDECIDED : Loss.Kind.REGRESSION,
@@ -91,9 +96,27 @@ final class LostDefinitions {
             List.of(),
             List.of(),
             linesOf(earlier.get(), before.answers).toList(),
-            now.settings.definitionsOf(metric).stream()
+            now.settings().definitionsOf(metric).stream()
                 .flatMap(each -> linesOf(each, now.answers))
                 .toList()));
+  }
+
+  /** Whether something other than a general rule, such as {@code $1_$2}, explains a metric. */
+  private boolean hasKnownAuthor(String metric) {
+    return ScrapeConfig.isOfScrape(metric)
+        || KnownExporter.ofMetric(metric).isPresent()
+        || MetricFamily.of(metric).author() == MetricFamily.Author.LIBRARY
+        || before.answers.revision().code().mayDefine(metric);
+  }
+
+  /**
+   * A general rule may never have produced the metric, StatsD may not need a mapping for its name,
+   * and a template may have taken a definition over.
+   */
+  private boolean mayRemainWithout(DefinedMetric lost) {
+    return lost.isGeneral()
+        || (lost.keepsDefaultName() && !now.settings().hasMapping(lost.entry().text("match")))
+        || now.linesWith(lost.name()) > before.linesWith(lost.name());
   }
 
   /** Code that named the metric before the change can be a client of StatsD, or a test. */

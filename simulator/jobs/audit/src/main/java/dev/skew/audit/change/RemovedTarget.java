@@ -20,7 +20,7 @@ record RemovedTarget(Target target, Address address, Optional<String> otherJob) 
     }
     List<Feed> working = current.stream().filter(each -> each.works().isPossible()).toList();
     return feed.targets().stream()
-        .filter(target -> !new Discovery(feed.job()).isProbe(target))
+        .filter(target -> !feed.job().probes(target))
         .flatMap(
             target ->
                 watchedAt(target)

@@ -138,7 +138,7 @@ final class Workloads {
           .limit(1)
           .toList();
     }
-    if (new Discovery(job).isProbe(target)) {
+    if (job.probes(target)) {
       return List.of();
     }
     return target

@@ -14,7 +14,6 @@ import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.prometheus.RulePatterns;
 import dev.skew.monitoring.repository.Subject;
 import dev.skew.monitoring.rules.RuleUnit;
-import dev.skew.monitoring.scrape.ExporterSettings;
 import dev.skew.monitoring.scrape.KnownExporter;
 import dev.skew.monitoring.scrape.MetricFamily;
 import dev.skew.monitoring.scrape.ScrapeConfig;
@@ -78,8 +77,7 @@ public final class ScrapedSeries implements SeriesLookup {
     this.missing = new MissingTargets(server, wiring, scrapes);
     this.unscraped = new UnscrapedPrograms(server, wiring, scrapes);
     this.probes = new ProbeLabels(scrapes, missing);
-    ExporterSettings settings = new ExporterSettings(wiring.repository());
-    this.own = new OwnMetrics(wiring, code, new ServedDefinitions(scrapes, wiring, settings));
+    this.own = new OwnMetrics(wiring, code, new ServedDefinitions(scrapes, wiring));
     this.exported = new ExportedMetrics(server, wiring, scrapes);
     this.stateMetrics = new StateMetrics(server, wiring);
     this.relabelsMetrics =

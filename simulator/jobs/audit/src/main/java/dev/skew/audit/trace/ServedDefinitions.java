@@ -3,35 +3,36 @@ package dev.skew.audit.trace;
 import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.prometheus.PrometheusServer;
+import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
-import dev.skew.monitoring.repository.Mount;
+import dev.skew.monitoring.scrape.CollectorChoice;
 import dev.skew.monitoring.scrape.DefinedMetric;
 import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
-import dev.skew.monitoring.scrape.ExporterSettings;
-import dev.skew.monitoring.scrape.ScrapeConfig;
+import dev.skew.monitoring.scrape.Target;
 import dev.skew.monitoring.scrape.TargetPrograms;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
+import java.util.Optional;
 
 /** Tells which metrics in the settings of exporters can reach a server. */
 public final class ServedDefinitions {
+  private static final String MODULE_LABEL = "__param_module";
+
   private final Wiring wiring;
   private final Scrapes scrapes;
-  private final ExporterSettings settings;
 
-  public ServedDefinitions(PrometheusServer server, Wiring wiring, ExporterSettings settings) {
-    this(new Scrapes(server, new TargetPrograms(wiring.hosts())), wiring, settings);
+  public ServedDefinitions(PrometheusServer server, Wiring wiring) {
+    this(new Scrapes(server, new TargetPrograms(wiring.hosts())), wiring);
   }
 
-  ServedDefinitions(Scrapes scrapes, Wiring wiring, ExporterSettings settings) {
+  ServedDefinitions(Scrapes scrapes, Wiring wiring) {
     this.wiring = wiring;
     this.scrapes = scrapes;
-    this.settings = settings;
   }
 
   /** The definitions of a metric that one of the selected targets may serve. */
   public List<DefinedMetric> of(String metric, List<LabelMatcher> matchers) {
-    return settings.definitionsOf(metric).stream()
+    return wiring.exporterSettings().definitionsOf(metric).stream()
         .filter(
             definition ->
                 scrapes.select(matchers, /* isOfScrape= */ false).stream()
@@ -40,8 +41,7 @@ public final class ServedDefinitions {
   }
 
   private boolean mayServe(Scrape scrape, DefinedMetric definition) {
-    if (scrape.program().exporter().isPresent()
-        || !definition.module().map(module -> mayRequest(scrape.job(), module)).orElse(true)) {
+    if (scrape.program().exporter().isPresent() || !mayRequest(scrape, definition)) {
       return false;
     }
     // The JMX exporter also runs as an agent inside an application.
@@ -49,48 +49,61 @@ public final class ServedDefinitions {
         definition.exporter().seemsToRunAt(scrape.target(), scrape.program())
             || (definition.exporter() == Exporter.JMX
                 && scrape.program().role() == TargetPrograms.Role.APPLICATION);
+    List<CollectorChoice> choices = wiring.exporterSettings().collectorChoices();
     List<Container> containers = wiring.hosts().of(scrape.target());
     if (containers.isEmpty()) {
-      return mayRunExporter;
+      return mayRunExporter && mayCollect(definition, choices, List.of());
     }
     return containers.stream()
-        .filter(each -> !lacksMapping(each, definition))
-        .anyMatch(each -> mayRunExporter ? mayHave(each, definition) : mounts(each, definition));
+        .map(container -> new ExporterFiles(container, choices))
+        .filter(files -> mayRunExporter ? files.mayLoad(definition) : files.mount(definition))
+        .anyMatch(files -> mayCollect(definition, files.choices(), files.pathsOf(definition)));
   }
 
-  /** Relabeling or a file of targets can also set the module. */
-  private static boolean mayRequest(ScrapeConfig job, String module) {
-    return job.settings()
-        .filter(each -> !each.mentions("__param_module") && !each.has("file_sd_configs"))
-        .map(each -> each.texts("params", "module").stream().findFirst().orElse("default"))
-        .map(requested -> requested.equals(module) || Placeholders.areIn(requested))
-        .orElse(true);
+  /** Whether a scrape may ask the JSON exporter for the module of a metric. */
+  private boolean mayRequest(Scrape scrape, DefinedMetric definition) {
+    Optional<ConfigFile> job = scrape.job().settings();
+    if (definition.exporter() != Exporter.JSON || definition.group().isEmpty() || job.isEmpty()) {
+      return true;
+    }
+    String requested = job.get().texts("params", "module").stream().findFirst().orElse("default");
+    return requested.equals(definition.group().get())
+        || Placeholders.areIn(requested)
+        || mayHaveOwnModule(scrape.target(), job.get());
   }
 
-  /** The StatsD exporter reads no mapping unless a flag names one. */
-  private static boolean lacksMapping(Container container, DefinedMetric definition) {
-    return definition.exporter() == Exporter.STATSD
-        && container.program().equals("statsd-exporter")
-        && !container.hasOtherFiles()
-        && container.option("--statsd.mapping-config").isEmpty();
+  /** Relabeling and the labels of a target can also set the module. */
+  private boolean mayHaveOwnModule(Target target, ConfigFile job) {
+    String file = target.origin().source();
+    boolean isSetInFileOfTargets =
+        !file.equals(job.origin().source())
+            && wiring.repository().linesOf(file).stream()
+                .anyMatch(line -> line.contains(MODULE_LABEL));
+    return isSetInFileOfTargets
+        || target.labels().isOpen()
+        || job.mentions(MODULE_LABEL)
+        || job.items("static_configs").stream().anyMatch(each -> each.has("labels", MODULE_LABEL));
   }
 
-  /** The image of an application has many files that it does not read. */
-  private static boolean mounts(Container container, DefinedMetric definition) {
-    return container.buildContext().isEmpty()
-        && !container.pathsOf(definition.entry().id()).isEmpty();
-  }
-
-  private static boolean mayHave(Container container, DefinedMetric definition) {
-    String file = definition.entry().id();
-    return !container.pathsOf(file).isEmpty()
-        || (container.hasOtherFiles()
-            && container.buildContext().map(file::startsWith).orElse(true))
-        || container.mounts().stream()
-            .map(Mount::source)
-            .anyMatch(
-                source ->
-                    source.isEmpty()
-                        || (definition.isEmbedded() && Mount.isEmbedded(source.get())));
+  /**
+   * Whether an SQL exporter may run the collector of a metric. If its main settings are not in the
+   * repository, it may run any collector.
+   *
+   * @param paths those of the collector's file in the exporter's container
+   */
+  private static boolean mayCollect(
+      DefinedMetric definition, List<CollectorChoice> choices, List<String> paths) {
+    if (definition.exporter() != Exporter.SQL
+        || definition.group().isEmpty()
+        || choices.isEmpty()) {
+      return true;
+    }
+    return choices.stream()
+        .filter(choice -> choice.maySelect(definition.group().get()))
+        .anyMatch(
+            choice ->
+                paths.isEmpty()
+                    || choice.settings().id().equals(definition.entry().id())
+                    || choice.mayLoad(paths));
   }
 }

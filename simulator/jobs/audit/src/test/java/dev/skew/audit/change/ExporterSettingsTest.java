@@ -83,6 +83,28 @@ class ExporterSettingsTest {
     assertThat(team.replacing(MOUNT, "").findings()).contains("not-exported");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "\", path: '{ .size }'\" | \"\"",
+        "name: mail_queue_depth | name: mail_queue_depths"
+      },
+      quoteCharacter = '"')
+  void anEntryWithoutAPathOrWithALongerNameDefinesNothing(String text, String edit) {
+    assertThat(Exporter.JSON.teamWithCode().replacing(text, edit).findings())
+        .contains("not-exported");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sql-exporter, true", "orders_sql, true", "postgresql, false"})
+  void theNameOfAHostOutsideTheFilesSuggestsItsExporter(String host, boolean isLost) {
+    Team before = Exporter.SQL.team().replacing("custom:9000", host + ".example.com:9000");
+    Team now = before.replacing(Exporter.SQL.settings, Exporter.SQL.renamed());
+
+    assertThat(changes(before, now).contains("regression")).isEqualTo(isLost);
+  }
+
   @Test
   void theRulesOfJmxDefineAMetricOfTheApplicationItself() {
     Team team = Exporter.JMX.teamWithCode().replacing(JOB, "");
@@ -127,7 +149,10 @@ class ExporterSettingsTest {
         "JSON   | job_name: custom,               | job_name: custom, params: { module: [queue] },   | regression",
         "JSON   | job_name: custom,               | job_name: custom, params: { module: [default] }, |",
         "JSON   | ./ops/exporter.yml:             | /srv/exporter.yml:                               |",
+        "JSON   | ./ops/exporter.yml:/config.yml  | /srv/certs:/certs                                | regression",
         "SQL    | [mail*]                         | [orders]                                         | regression",
+        "SQL    | [mail*]                         | []                                               | regression",
+        "SQL    | { collectors: [mail*] }         | { data_source_name: db }                         | regression",
         "SQL    | [mail*]                         | [orders, mails]                                  |",
         "SQL    | target: { collectors: [mail*] } | jobs: [{ collectors: [orders] }]                 | regression",
         "STATSD | --statsd.mapping-config=        | --web.config.file=                               | regression",
@@ -149,6 +174,85 @@ class ExporterSettingsTest {
     Team team = exporter.teamWithCode().replacing("_depth > 100", "_depth_sum > 100");
 
     assertThat(team.findings().contains("not-exported")).isNotEqualTo(isDefined);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/etc/exporter, false", "/var/lib/data, true"})
+  void aDirectoryOfTheHostCanHaveTheSettingsThatAFlagNames(String target, boolean isLost) {
+    Team before = Exporter.STATSD.team();
+    Team now =
+        before
+            .replacing("config=/config.yml", "config=/etc/exporter/config.yml")
+            .replacing(MOUNT, "/srv/exporter:" + target);
+
+    assertThat(changes(before, now).contains("regression")).isEqualTo(isLost);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"team, true", "__param_module, false"})
+  void aFileOfTargetsRequestsAnotherModuleOnlyByItsLabel(String label, boolean isLost) {
+    Team before =
+        Exporter.JSON
+            .team()
+            .replacing(
+                "static_configs: [{ targets: ['custom:9000'] }]",
+                "file_sd_configs: [{ files: [rules/targets.json] }]")
+            .adding(
+                "ops/alerts/targets.json",
+                "[{ \"targets\": [\"custom:9000\"], \"labels\": { \"zone\": \"queue\" } }]");
+    Team now = before.replacing("default:", "queue:").replacing("zone", label);
+
+    assertThat(changes(before, now).contains("regression")).isEqualTo(isLost);
+  }
+
+  @Test
+  void theSettingsOfAnotherSqlExporterSelectNoCollector() {
+    Team before = Exporter.SQL.team().adding("other.yml", "target: { collectors: [mails] }");
+
+    assertThat(changes(before, before.replacing("[mail*]", "[orders]")))
+        .containsExactly("regression");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'*.collector.yml', false", "orders.collector.yml, true"})
+  void aCollectorInItsOwnFileMustBeLoaded(String pattern, boolean isLost) {
+    Team before =
+        Exporter.SQL
+            .team()
+            .without(SETTINGS)
+            .adding(SETTINGS, "target: { collectors: [mails] }\ncollector_files: ['m*.yml']")
+            .adding(
+                "ops/mails.yml",
+                "collector_name: mails\nmetrics: [{ metric_name: mail_queue_depth }]")
+            .replacing(MOUNT, MOUNT + ", ./ops/mails.yml:/mails.collector.yml");
+
+    assertThat(changes(before, before.replacing("m*.yml", pattern)).contains("regression"))
+        .isEqualTo(isLost);
+  }
+
+  @Test
+  void aLostGeneralRuleMayTakeAMetricThatNothingElseExplains() {
+    Team before = Exporter.JMX.team().replacing("Mail.$1_depth", "$1_depth");
+    Team onLoad =
+        Exporter.JMX
+            .team()
+            .replacing("Mail.$1_depth", "$1")
+            .replacing("mail_queue_depth", "node_load5");
+
+    assertThat(changes(before, before.replacing("$1_depth", "$1_length")))
+        .containsExactly("not-compared");
+    assertThat(changes(before, before.adding(SETTINGS, "\nssl: false"))).isEmpty();
+    assertThat(changes(onLoad, onLoad.replacing("$1", "mail_$1"))).isEmpty();
+  }
+
+  @Test
+  void statsdMayNotNeedAMappingThatKeepsTheName() {
+    Team before = Exporter.STATSD.team().replacing("mail.size", "mail.queue.depth");
+    Team removed = before.replacing("{ match: mail.queue.depth, name: mail_queue_depth }", "");
+
+    assertThat(changes(before, removed)).containsExactly("not-compared");
+    assertThat(changes(before, before.replacing("name: mail_queue_depth", "name: mails")))
+        .containsExactly("regression");
   }
 
   @Test

@@ -109,7 +109,8 @@ public record Container(
         : "/etc/" + program() + "/" + file;
   }
 
-  private String workingDirectory() {
+  /** Without a setting, the directory that the images of the Prometheus project use. */
+  public String workingDirectory() {
     return definitions.stream()
         .flatMap(each -> each.part("working_dir").or(() -> each.part("workingDir")).stream())
         .map(ConfigFile::text)

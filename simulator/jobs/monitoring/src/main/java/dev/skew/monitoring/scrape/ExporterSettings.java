@@ -1,8 +1,6 @@
 package dev.skew.monitoring.scrape;
 
-import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.repository.ConfigFile;
-import dev.skew.monitoring.repository.FileNames;
 import dev.skew.monitoring.repository.Repository;
 import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
 import java.util.ArrayList;
@@ -19,12 +17,20 @@ public final class ExporterSettings {
   /** Only a text with one of these keys is parsed. */
   private static final Pattern KEY =
       Pattern.compile(
-          "\\b(metric_name|collectors|mappings|pattern|modules)\"?:|\\bpath\"?: *[\"']?[{$]");
+          "\\b(metric_name|collectors|data_source_name|mappings|pattern|modules)\"?:|\\bpath\"?: *[\"']?[{$]");
 
   private final Repository repository;
 
   /** Null until it is needed. */
-  private @Nullable List<DefinedMetric> metrics;
+  private @Nullable Content content;
+
+  /**
+   * What all settings of the repository state.
+   *
+   * @param mappedNames the patterns of the names that a mapping of StatsD renames or drops
+   */
+  private record Content(
+      List<DefinedMetric> metrics, List<CollectorChoice> choices, List<String> mappedNames) {}
 
   /** A part of a file, or of a text inside a file. */
   private record Section(ConfigFile content, boolean isDocument, boolean isEmbedded) {
@@ -38,12 +44,25 @@ public final class ExporterSettings {
     this.repository = repository;
   }
 
-  /** The definitions that can produce a metric. Those of unused SQL collectors are left out. */
+  /** The definitions that can produce a metric, whether or not an exporter loads them. */
   public List<DefinedMetric> definitionsOf(String metric) {
-    if (metrics == null) {
-      metrics = read(sections());
+    return content().metrics.stream().filter(each -> each.mayProduce(metric)).toList();
+  }
+
+  public List<CollectorChoice> collectorChoices() {
+    return content().choices;
+  }
+
+  /** Whether some mapping of StatsD has this value of {@code match}. */
+  public boolean hasMapping(String match) {
+    return content().mappedNames.contains(match);
+  }
+
+  private Content content() {
+    if (content == null) {
+      content = read(sections());
     }
-    return metrics.stream().filter(each -> each.mayProduce(metric)).toList();
+    return content;
   }
 
   private List<Section> sections() {
@@ -73,19 +92,22 @@ public final class ExporterSettings {
             .map(part -> new Section(part, /* isDocument= */ false, isEmbedded)));
   }
 
-  private static List<DefinedMetric> read(List<Section> sections) {
-    List<String> usedCollectors =
-        sections.stream().flatMap(ExporterSettings::usedCollectors).toList();
-    return sections.stream()
-        .flatMap(
-            section ->
-                Stream.of(
-                        ofJson(section),
-                        ofSql(section, usedCollectors),
-                        ofStatsd(section),
-                        ofJmx(section))
-                    .flatMap(each -> each))
-        .toList();
+  private static Content read(List<Section> sections) {
+    return new Content(
+        sections.stream().flatMap(ExporterSettings::metricsOf).toList(),
+        sections.stream()
+            .filter(section -> CollectorChoice.isIn(section.content))
+            .map(section -> new CollectorChoice(section.content, section.isEmbedded))
+            .toList(),
+        sections.stream()
+            .flatMap(section -> section.content.items("mappings").stream())
+            .map(entry -> entry.text("match"))
+            .toList());
+  }
+
+  private static Stream<DefinedMetric> metricsOf(Section section) {
+    return Stream.of(ofJson(section), ofSql(section), ofStatsd(section), ofJmx(section))
+        .flatMap(each -> each);
   }
 
   /** Releases before 0.5 have no modules. */
@@ -123,24 +145,14 @@ public final class ExporterSettings {
     return metrics.stream();
   }
 
-  /** The patterns by which the target or the jobs of an SQL exporter select their collectors. */
-  private static Stream<String> usedCollectors(Section section) {
-    return Stream.concat(
-            section.content.part("target").stream(), section.content.items("jobs").stream())
-        .flatMap(each -> each.texts("collectors").stream());
-  }
-
-  /** Files that select no collector at all do not show which ones are used. */
-  private static Stream<DefinedMetric> ofSql(Section section, List<String> usedCollectors) {
-    String collector = section.content.text("collector_name");
-    boolean mayBeUsed =
-        collector.isEmpty()
-            || usedCollectors.isEmpty()
-            || usedCollectors.stream()
-                .anyMatch(each -> Placeholders.areIn(each) || FileNames.glob(each).test(collector));
+  private static Stream<DefinedMetric> ofSql(Section section) {
+    Optional<String> collector = section.content.part("collector_name").map(ConfigFile::text);
     return section.content.items("metrics").stream()
-        .filter(entry -> mayBeUsed && entry.has("metric_name"))
-        .map(entry -> section.define(Exporter.SQL, entry.text("metric_name"), entry));
+        .filter(entry -> entry.has("metric_name"))
+        .map(
+            entry ->
+                new DefinedMetric(
+                    Exporter.SQL, entry.text("metric_name"), entry, collector, section.isEmbedded));
   }
 
   private static Stream<DefinedMetric> ofStatsd(Section section) {

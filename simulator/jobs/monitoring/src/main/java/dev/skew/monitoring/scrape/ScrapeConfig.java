@@ -92,6 +92,15 @@ public record ScrapeConfig(
         : metricRelabeling.stepThatRemoves(Labels.NAME, PartialLabels.NONE);
   }
 
+  /** Whether a target stands for what an exporter tests, even if the files do not list that. */
+  public boolean probes(Target target) {
+    return target.probedUrl().isPresent()
+        || (target.address().isPresent()
+            && settings.stream()
+                .flatMap(each -> each.items("relabel_configs").stream())
+                .anyMatch(step -> step.mentions(Target.PROBED)));
+  }
+
   /** Whether it asks for the status page of a web server, which Prometheus cannot parse. */
   public boolean readsStatusPage() {
     return path.matches("/((nginx|stub|basic)_status|server-status)/?");
