@@ -3,6 +3,7 @@ package dev.skew.serve.http;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import dev.skew.rehearse.runbook.Runbook;
 import dev.skew.serve.cluster.ClusterSettings;
 import dev.skew.serve.cluster.ShardedSandboxes;
@@ -60,9 +61,7 @@ import org.jspecify.annotations.Nullable;
 /** Starts and stops a server with its journal, actor system and HTTP listener. */
 public final class Server {
 
-  /** On a busy machine, the logger can take longer to start than Pekko's default of 5 seconds. */
-  private static final Config PATIENT_START =
-      ConfigFactory.parseString("pekko.logger-startup-timeout = 1m");
+  private static final String LOGGER_TIMEOUT = "pekko.logger-startup-timeout";
 
   private final ActorSystem<Void> system;
   private final InetSocketAddress address;
@@ -250,10 +249,20 @@ public final class Server {
 
   private static ActorSystem<Void> system(Behavior<Void> guardian, Config config) {
     try {
-      return ActorSystem.create(guardian, "skew", PATIENT_START.withFallback(config));
+      return ActorSystem.create(guardian, "skew", withPatientLogger(config));
     } catch (RemoteTransportException e) {
       throw new ConfigException.BadValue("skew.cluster.port", String.valueOf(e.getMessage()));
     }
+  }
+
+  /** On a busy machine, the logger can take longer to start than Pekko's default of 5 seconds. */
+  static Config withPatientLogger(Config config) {
+    boolean isSetByUser =
+        config.hasPath(LOGGER_TIMEOUT)
+            && !"reference.conf".equals(config.getValue(LOGGER_TIMEOUT).origin().resource());
+    return isSetByUser
+        ? config
+        : config.withValue(LOGGER_TIMEOUT, ConfigValueFactory.fromAnyRef("1m"));
   }
 
   private static Sandboxes localSandboxes(
