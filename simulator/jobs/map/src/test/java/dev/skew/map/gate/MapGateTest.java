@@ -20,11 +20,18 @@ import dev.skew.map.coverage.Harm;
 import dev.skew.map.coverage.Maps;
 import dev.skew.map.coverage.Variation;
 import dev.skew.rehearse.assume.Alternative;
+import dev.skew.rehearse.tune.ApplicableFault;
+import dev.skew.rehearse.tune.CatalogEntry;
+import dev.skew.rehearse.tune.IncidentTarget;
+import dev.skew.rehearse.tune.PlannedFault;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -168,5 +175,88 @@ class MapGateTest {
         map(failure(OUTAGE, 60), FaultResult.measured(Maps.stoppedWorkWithWarning()));
 
     assertThat(result("new-gaps<=0", warned, paged, false, false).status()).isEqualTo(Status.MET);
+  }
+
+  @Test
+  void aPartialMapCanBreakABoundButCannotMeetOne() {
+    CoverageMap silent = map(failure(OUTAGE, NEVER));
+
+    assertThat(partial("silent-harm<=5%", silent)).isEqualTo(Status.NOT_MET);
+    assertThat(partial("silent-harm<=5%", map(failure(OUTAGE, 60)))).isEqualTo(Status.NOT_TESTED);
+    // Further faults can still raise the share that is covered.
+    assertThat(partial("coverage>=50%", silent)).isEqualTo(Status.NOT_TESTED);
+  }
+
+  @Test
+  void coverageIsTheShareOfHarmfulFaultsThatPage() {
+    CoverageMap half = map(failure(OUTAGE, 60), FaultResult.measured(Maps.stoppedWork(NEVER)));
+
+    assertThat(status("coverage>=50%", half, false)).isEqualTo(Status.MET);
+    assertThat(result("coverage>=51%", half, half, false, false).measured()).startsWith("50");
+    assertThat(status("coverage>=51%", half, false)).isEqualTo(Status.NOT_MET);
+  }
+
+  @Test
+  void aHarmlessFaultIsJudgedOnlyIfItIsTheLargestOfItsFamily() {
+    MapGate gate =
+        gateOn(
+            "recall>=1",
+            map(
+                List.of(
+                    sized("slow", 1, NONE),
+                    sized("slow", 2, OUTAGE),
+                    sized("slow", 3, NONE),
+                    sized("lossy", 1, NONE)),
+                List.of()),
+            false);
+
+    assertThat(Stream.of("slow-1", "slow-2", "slow-3", "lossy-1", "unknown").filter(gate::judges))
+        .containsExactly("slow-2", "slow-3", "lossy-1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, NOT_TESTED", "true, MET"})
+  void theResultForOneFaultIsOpenIfAnAssumptionDecidesIt(boolean allowsAssumed, Status status) {
+    List<Alternative> changes = List.of(Maps.alternative("a:b.timeout", "3s", "none"));
+    Failure lucky =
+        Maps.varied(failure(OUTAGE, 60), new Variation(changes, failure(OUTAGE, NEVER)));
+    MapGate gate = gateOn("recall>=1", map(lucky), allowsAssumed);
+    Requirement recall = gate.gate().requirements().get(0);
+    RequirementResult met = recall.result("down-a", 1, "1 of 1");
+
+    assertThat(gate.unlessConditional(recall, "down-a", met).status()).isEqualTo(status);
+    assertThat(gate.unlessConditional(recall, "down-b", met)).isEqualTo(met);
+  }
+
+  private static Status partial(String requirement, CoverageMap map) {
+    MapGate gate = gateOn(requirement, map, false);
+    return gate.evaluatePartial(gate.gate().requirements().get(0)).status();
+  }
+
+  private static MapGate gateOn(String requirement, CoverageMap map, boolean allowsAssumed) {
+    Gate gate = new Gate(Requirement.parse(requirement), false, false, false, allowsAssumed);
+    return new MapGate(gate, map, Optional.empty());
+  }
+
+  /** The result of a fault that is named after its family and its size, and raises no alert. */
+  private static FaultResult sized(String family, int size, Harm harm) {
+    PlannedFault planned =
+        new PlannedFault(
+            family + "-" + size,
+            "",
+            "",
+            true,
+            Optional.empty(),
+            family,
+            size,
+            false,
+            Optional.empty(),
+            Optional.empty());
+    return FaultResult.measured(
+        Failure.observed(
+            new ApplicableFault(
+                planned, CatalogEntry.of(planned), new IncidentTarget("service", family, Map.of())),
+            new Failure.Impact(harm, false, 600_000, 600_000),
+            new Failure.Alerting(1, 0, List.of(), 0)));
   }
 }
