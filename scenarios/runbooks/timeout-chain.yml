@@ -4,12 +4,12 @@ alerts: [RetryStorm]
 contact: Services
 steps:
 - do: Find the last slow service of the chain
-  why: The time of each service includes those that it calls. Leave out the first service, because its retries multiply its time. They also slow the services below the cause, so count a service as slow only above 300 ms, and above half the time of the slowest. If none is slow, take the first service.
+  why: The query shows milliseconds, and the time of each service includes those that it calls. Leave out the first service, because its retries multiply its time. They also slow the services below the cause, so count a service as slow only above 300 ms, and above half the time of the slowest. If none is slow, take the first service.
   run: promql 'rate(envoy_http_downstream_rq_time_sum[1m]) / rate(envoy_http_downstream_rq_time_count[1m])'
   done: { typed: downstream_rq_time }
 - do: Compare its request rate with that of its caller, and check both for changes
-  why: A change of the caller can shorten a timeout or multiply its calls. The second query shows whether a revision is new.
-  run: promql 'rate(envoy_http_downstream_rq_total[1m])'; promql 'count by (instance) (last_over_time(app_build_info[10m])) > 1 or changes(app_config_revision[10m]) > 0'; kubectl rollout history deployment/$SERVICE
+  why: The service has extra load if it receives over 1.5 times the requests that its caller sends to it, which the second query shows. A change of the caller can shorten a timeout or multiply its calls. The third query has a series only for a service whose revision is new.
+  run: promql 'rate(envoy_http_downstream_rq_total[1m])'; promql 'rate(envoy_cluster_upstream_rq_total[1m])'; promql 'count by (instance) (last_over_time(app_build_info[10m])) > 1 or changes(app_config_revision[10m]) > 0'; kubectl rollout history deployment/$SERVICE
   done: { typed: rollout history }
   choose: [extra load, new revision, neither]
 - do: Ask the application team to stop the load
@@ -28,5 +28,6 @@ steps:
   run: kubectl set env deployment/$ENTRY TIMEOUT=$TIMEOUT
   done: { did: chaos service timeout }
 - do: Verify that the retries have stopped
+  why: The alert takes a minute or two to resolve.
   run: alerts
   done: { resolved: RetryStorm }
