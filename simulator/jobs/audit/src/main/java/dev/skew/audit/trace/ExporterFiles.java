@@ -8,7 +8,10 @@ import dev.skew.monitoring.repository.Mount;
 import dev.skew.monitoring.scrape.CollectorChoice;
 import dev.skew.monitoring.scrape.DefinedMetric;
 import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
+import dev.skew.monitoring.scrape.SettingsFile;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,51 +21,108 @@ import java.util.stream.Stream;
  */
 record ExporterFiles(Container container, List<CollectorChoice> allChoices) {
 
-  /** Whether the file of a definition is in the container, or can be there unseen. */
+  private static final String MAPPING_FLAG = "--statsd.mapping-config";
+  private static final Pattern PUBLISHER =
+      Pattern.compile(
+          "(^|/)(prom|prometheus|prometheuscommunity|burningalchemist|githubfree|bitnami\\w*)/");
+  private static final Pattern JMX_AGENT =
+      Pattern.compile("javaagent:\\S*jar=\\S*?([^:\\s]+\\.ya?ml)");
+
+  /** Whether the image is named after an exporter, or an option starts the agent of JMX. */
+  boolean showsExporter(Exporter exporter) {
+    return exporter.isNamedBy(container.program())
+        || (exporter == Exporter.JMX && statedPath(exporter).isPresent());
+  }
+
+  /** Whether the exporter reads the file of a definition, or can do so unseen. */
   boolean mayLoad(DefinedMetric definition) {
-    return !lacksMapping(definition) && mayHave(definition.entry().id(), definition.isEmbedded());
+    return !lacksSettings(definition.exporter())
+        && (isMounted(definition) || mayHaveUnseen(definition.file(), definition.exporter()));
   }
 
   /** The image of an application has many files that it does not read, so only mounts count. */
   boolean mount(DefinedMetric definition) {
-    return container.buildContext().isEmpty() && !pathsOf(definition).isEmpty();
+    return container.buildContext().isEmpty() && isMounted(definition);
   }
 
-  List<String> pathsOf(DefinedMetric definition) {
-    return container.pathsOf(definition.entry().id());
+  List<String> pathsOf(SettingsFile file) {
+    return file.id().map(container::pathsOf).orElse(List.of());
   }
 
   /** The main settings that an SQL exporter in the container may read. */
   List<CollectorChoice> choices() {
     List<CollectorChoice> mounted = mountedChoices();
     return mounted.isEmpty()
-        ? allChoices.stream()
-            .filter(choice -> mayHave(choice.settings().id(), choice.isEmbedded()))
-            .toList()
+        ? allChoices.stream().filter(each -> mayHaveUnseen(each.file(), Exporter.SQL)).toList()
         : mounted;
   }
 
   private List<CollectorChoice> mountedChoices() {
-    return allChoices.stream()
-        .filter(choice -> !container.pathsOf(choice.settings().id()).isEmpty())
-        .toList();
+    return allChoices.stream().filter(each -> isMounted(each.file(), Exporter.SQL)).toList();
   }
 
-  /** The StatsD exporter reads no mapping unless a flag names one. */
-  private boolean lacksMapping(DefinedMetric definition) {
-    return definition.exporter() == Exporter.STATSD
-        && container.program().equals("statsd-exporter")
-        && !container.hasOtherFiles()
-        && container.option("--statsd.mapping-config").isEmpty();
+  /** The main settings of an SQL exporter can name a file of collectors at any path. */
+  private boolean isMounted(DefinedMetric definition) {
+    return definition.exporter() == Exporter.SQL
+        ? !pathsOf(definition.file()).isEmpty()
+        : isMounted(definition.file(), definition.exporter());
   }
 
-  private boolean mayHave(String file, boolean isEmbedded) {
-    return !container.pathsOf(file).isEmpty()
+  /** Whether a file is mounted, and at the path of the settings if the container states that. */
+  private boolean isMounted(SettingsFile file, Exporter exporter) {
+    Optional<String> stated = statedPath(exporter);
+    return pathsOf(file).stream().anyMatch(path -> stated.map(path::equals).orElse(true));
+  }
+
+  /** The absolute path with which the container starts the exporter. */
+  private Optional<String> statedPath(Exporter exporter) {
+    Optional<String> path =
+        switch (exporter) {
+          case JSON, SQL -> container.option("--config.file");
+          case STATSD -> container.option(MAPPING_FLAG);
+          case JMX ->
+              argumentsAndVariables()
+                  .flatMap(text -> JMX_AGENT.matcher(text).results())
+                  .map(match -> match.group(1))
+                  .findFirst();
+        };
+    return path.filter(each -> each.startsWith("/") && !Placeholders.areIn(each))
+        .filter(any -> !container.runsScript());
+  }
+
+  /** Whether the stock image of an exporter is given no settings at all. */
+  private boolean lacksSettings(Exporter exporter) {
+    if (container.hasOtherFiles() || !hasStockImage(exporter)) {
+      return false;
+    }
+    // The StatsD exporter reads no mapping unless a flag names one.
+    return (exporter == Exporter.STATSD && container.option(MAPPING_FLAG).isEmpty())
+        || statedPath(exporter).filter(path -> container.mountsAt(path).isEmpty()).isPresent();
+  }
+
+  /** A private image of the same name can have settings built in. */
+  private boolean hasStockImage(Exporter exporter) {
+    return PUBLISHER.matcher(container.image()).find() && exporter.isNamedBy(container.program());
+  }
+
+  /** Whether a build, a script or a volume can bring a file into the container. */
+  private boolean mayHaveUnseen(SettingsFile file, Exporter exporter) {
+    Optional<String> id = file.id();
+    // The manifest of a workload does not show what was built into its image.
+    boolean mayBeBuiltIn =
+        container.workload().isPresent()
+            && !hasStockImage(exporter)
+            && id.filter(each -> !Mount.isEmbedded(each)).isPresent();
+    return mayBeBuiltIn
         || (container.hasOtherFiles()
-            && container.buildContext().map(file::startsWith).orElse(true))
+            && container.buildContext().map(file.content().id()::startsWith).orElse(true))
         || container.mounts().stream()
             .filter(
-                mount -> mount.source().map(id -> isEmbedded && Mount.isEmbedded(id)).orElse(true))
+                mount ->
+                    mount
+                        .source()
+                        .map(source -> id.isEmpty() && Mount.isEmbedded(source))
+                        .orElse(true))
             .anyMatch(this::mayHoldSettings);
   }
 
@@ -78,18 +138,20 @@ record ExporterFiles(Container container, List<CollectorChoice> allChoices) {
 
   /** The arguments, variables and settings of the exporter that can name a file of settings. */
   private Stream<String> namedFiles() {
-    Stream<ConfigFile> variables =
+    return Stream.concat(
+        mountedChoices().stream()
+            .flatMap(each -> each.file().content().texts("collector_files").stream()),
+        argumentsAndVariables().filter(text -> isYaml(text) || Placeholders.areIn(text)));
+  }
+
+  private Stream<String> argumentsAndVariables() {
+    Stream<String> variables =
         container.definitions().stream()
             .flatMap(
                 each -> Stream.concat(each.part("environment").stream(), each.part("env").stream()))
-            .flatMap(ConfigFile::descendants);
-    Stream<String> collectorFiles =
-        mountedChoices().stream()
-            .flatMap(each -> each.settings().texts("collector_files").stream());
-    return Stream.concat(
-        collectorFiles,
-        Stream.concat(container.arguments().stream(), variables.map(ConfigFile::text))
-            .filter(text -> isYaml(text) || Placeholders.areIn(text)));
+            .flatMap(ConfigFile::descendants)
+            .map(ConfigFile::text);
+    return Stream.concat(container.arguments().stream(), variables);
   }
 
   private static boolean isYaml(String text) {

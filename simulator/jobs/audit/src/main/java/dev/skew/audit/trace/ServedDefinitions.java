@@ -5,6 +5,7 @@ import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.prometheus.PrometheusServer;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
+import dev.skew.monitoring.repository.Manifest;
 import dev.skew.monitoring.scrape.CollectorChoice;
 import dev.skew.monitoring.scrape.DefinedMetric;
 import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
@@ -13,6 +14,7 @@ import dev.skew.monitoring.scrape.TargetPrograms;
 import dev.skew.observe.telemetry.LabelMatcher;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Tells which metrics in the settings of exporters can reach a server. */
 public final class ServedDefinitions {
@@ -30,34 +32,83 @@ public final class ServedDefinitions {
     this.scrapes = scrapes;
   }
 
-  /** The definitions of a metric that one of the selected targets may serve. */
+  /**
+   * The definitions of a metric that one of the selected targets may serve. Any application may run
+   * the JMX exporter as an agent.
+   */
   public List<DefinedMetric> of(String metric, List<LabelMatcher> matchers) {
+    return served(metric, matchers, /* presumesAgents= */ true);
+  }
+
+  /** Like {@link #of}, but an application must show that it runs the JMX exporter. */
+  public List<DefinedMetric> withoutPresumedAgents(String metric, List<LabelMatcher> matchers) {
+    return served(metric, matchers, /* presumesAgents= */ false);
+  }
+
+  private List<DefinedMetric> served(
+      String metric, List<LabelMatcher> matchers, boolean presumesAgents) {
     return wiring.exporterSettings().definitionsOf(metric).stream()
         .filter(
             definition ->
                 scrapes.select(matchers, /* isOfScrape= */ false).stream()
-                    .anyMatch(scrape -> mayServe(scrape, definition)))
+                    .anyMatch(scrape -> mayServe(scrape, definition, presumesAgents)))
         .toList();
   }
 
-  private boolean mayServe(Scrape scrape, DefinedMetric definition) {
+  private boolean mayServe(Scrape scrape, DefinedMetric definition, boolean presumesAgents) {
     if (scrape.program().exporter().isPresent() || !mayRequest(scrape, definition)) {
       return false;
     }
-    // The JMX exporter also runs as an agent inside an application.
     boolean mayRunExporter =
         definition.exporter().seemsToRunAt(scrape.target(), scrape.program())
-            || (definition.exporter() == Exporter.JMX
+            || (presumesAgents
+                && definition.exporter() == Exporter.JMX
                 && scrape.program().role() == TargetPrograms.Role.APPLICATION);
     List<CollectorChoice> choices = wiring.exporterSettings().collectorChoices();
-    List<Container> containers = wiring.hosts().of(scrape.target());
+    List<Container> containers = containersAt(scrape.target(), definition.exporter());
     if (containers.isEmpty()) {
       return mayRunExporter && mayCollect(definition, choices, List.of());
     }
     return containers.stream()
         .map(container -> new ExporterFiles(container, choices))
-        .filter(files -> mayRunExporter ? files.mayLoad(definition) : files.mount(definition))
-        .anyMatch(files -> mayCollect(definition, files.choices(), files.pathsOf(definition)));
+        .filter(
+            files ->
+                mayRunExporter || files.showsExporter(definition.exporter())
+                    ? files.mayLoad(definition)
+                    : files.mount(definition))
+        .anyMatch(
+            files -> mayCollect(definition, files.choices(), files.pathsOf(definition.file())));
+  }
+
+  /** The containers at a target. In a pod, one that is named after the exporter is preferred. */
+  private List<Container> containersAt(Target target, Exporter exporter) {
+    List<Container> services = wiring.hosts().of(target);
+    if (!services.isEmpty()) {
+      return services;
+    }
+    List<Manifest> workloads = workloadsAt(target);
+    List<Container> inPods =
+        wiring.containers().stream()
+            .filter(each -> each.workload().filter(workloads::contains).isPresent())
+            .toList();
+    List<Container> exporters =
+        inPods.stream().filter(each -> exporter.isNamedBy(each.program())).toList();
+    return exporters.isEmpty() ? inPods : exporters;
+  }
+
+  /** A chart fills its ConfigMaps from other files, so its workloads are left out. */
+  private List<Manifest> workloadsAt(Target target) {
+    Stream<Manifest> named =
+        target.address().stream()
+            .flatMap(
+                address -> wiring.cluster().named(address.host().split("\\.", -1)[0]).stream());
+    return target
+        .workload()
+        .map(Stream::of)
+        .orElse(named)
+        .flatMap(object -> wiring.cluster().workloadsOf(object).stream())
+        .filter(workload -> !workload.isGenerated())
+        .toList();
   }
 
   /** Whether a scrape may ask the JSON exporter for the module of a metric. */
@@ -103,7 +154,7 @@ public final class ServedDefinitions {
         .anyMatch(
             choice ->
                 paths.isEmpty()
-                    || choice.settings().id().equals(definition.entry().id())
+                    || choice.file().id().equals(definition.file().id())
                     || choice.mayLoad(paths));
   }
 }

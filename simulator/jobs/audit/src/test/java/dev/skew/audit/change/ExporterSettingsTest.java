@@ -255,6 +255,132 @@ class ExporterSettingsTest {
         .containsExactly("regression");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'observer_type: histogram', '', true",
+    "'timer_type: histogram', '', true",
+    "'help: Mails', 'defaults: { observer_type: histogram }', true",
+    "'observer_type: summary', 'defaults: { observer_type: histogram }', false",
+    "'help: Mails', '', false"
+  })
+  void statsdHasBucketsOnlyForAHistogram(String entry, String defaults, boolean hasBuckets) {
+    Team before =
+        Exporter.STATSD
+            .team()
+            .replacing("_depth > 100", "_depth_bucket > 100")
+            .replacing("mail.size,", "mail.size, observer_type: histogram,");
+    Team now =
+        before.replacing("observer_type: histogram", entry).adding(SETTINGS, "\n" + defaults);
+
+    assertThat(changes(before, now).contains("regression")).isNotEqualTo(hasBuckets);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "JSON   | name: mail_queue_depth        | labels: { queue: a }",
+        "SQL    | metric_name: mail_queue_depth | key_labels: [queue]",
+        "SQL    | metric_name: mail_queue_depth | value_label: queue",
+        "STATSD | name: mail_queue_depth        | labels: { queue: a }",
+        "JMX    | name: Mail.$1_depth           | labels: { queue: a }"
+      })
+  void aSelectedLabelMustRemainOrComeFromTheJob(Exporter exporter, String name, String label) {
+    Team before =
+        exporter
+            .team()
+            .replacing(name, name + ", " + label)
+            .replacing(" > 100", "{queue=\"a\"} > 1");
+    Team now = before.replacing(label, label.replace("queue", "kind"));
+    String target = "targets: ['custom:9000']";
+
+    assertThat(now.since(before).newDefects())
+        .singleElement()
+        .satisfies(finding -> assertThat(finding.message()).endsWith("the label queue"));
+    assertThat(changes(before, now.replacing(target, target + ", labels: { queue: a }"))).isEmpty();
+    assertThat(changes(before.replacing("=\"a", "!=\"a"), now.replacing("=\"a", "!=\"a")))
+        .isEmpty();
+  }
+
+  @Test
+  void anApplicationThatMayHaveTheRulesOfJmxLeavesTheirLossOpen() {
+    Team before = Exporter.JMX.team();
+
+    assertThat(changes(before, before.replacing(MOUNT, ""))).containsExactly("not-compared");
+  }
+
+  @Test
+  void theNameOfABeanMayKeepItsCapitals() {
+    Team before = Exporter.JMX.team().replacing("Mail.$1", "mail_$1");
+
+    assertThat(changes(before, before.replacing("lowercaseOutputName: true", "")))
+        .containsExactly("not-compared");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/config.yml, false", "/other.yml, true"})
+  void theAgentOfJmxReadsTheFileThatItsOptionNames(String path, boolean isLost) {
+    Team before =
+        Exporter.JMX
+            .team()
+            .replacing(" > 100", "{job=\"custom\"} > 100")
+            .replacing(
+                "image: bitnami/jmx-exporter",
+                "image: mailer, environment: { OPTS: '-javaagent:/a.jar=9000:/config.yml' }");
+    Team now = before.replacing("9000:/config.yml", "9001:" + path);
+
+    assertThat(changes(before, now).contains("regression")).isEqualTo(isLost);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "'  mapping.yml:'                         | '  statsd.yml:'                                                       | true",
+        "{ name: map, mountPath: /etc/statsd },   | ''                                                                    | true",
+        "name: mail_queue_depth                   | name: mails                                                           | true",
+        "mountPath: /etc/statsd                   | mountPath: /etc/statsd/mapping.yml, subPath: mapping.yml              | false",
+        "configMap: { name: mapping }             | configMap: { name: created-elsewhere }                                | false"
+      })
+  void aPodMustMountTheEntryOfItsConfigMap(String text, String edit, boolean isLost) {
+    Team before =
+        Team.alertingOn("mail_queue_depth > 100")
+            .adding("ops/prometheus.yml", JOB.replace("custom:9000", "mails.shop.svc:9000"))
+            .adding(
+                "deploy/mails.yaml",
+                """
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: { name: mapping }
+                data:
+                  mapping.yml: |
+                    mappings: [{ match: mail.size, name: mail_queue_depth }]
+                ---
+                apiVersion: v1
+                kind: Service
+                metadata: { name: mails }
+                spec: { selector: { app: mails }, ports: [{ port: 9000 }] }
+                ---
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata: { name: mails }
+                spec:
+                  template:
+                    metadata: { labels: { app: mails } }
+                    spec:
+                      containers:
+                        - { name: app, image: mailer, command: [sh, run.sh] }
+                        - name: exporter
+                          image: prom/statsd-exporter
+                          args: [--statsd.mapping-config=/etc/statsd/mapping.yml]
+                          volumeMounts: [{ name: map, mountPath: /etc/statsd }, { name: tmp, mountPath: /tmp }]
+                      volumes: [{ name: map, configMap: { name: mapping } }, { name: tmp, emptyDir: {} }]
+                """);
+
+    assertThat(changes(before, before.replacing(text, edit)).contains("regression"))
+        .isEqualTo(isLost);
+  }
+
   @Test
   void settingsCanMoveIntoTheComposeFile() {
     Team before = Exporter.STATSD.team();

@@ -6,12 +6,8 @@ import dev.skew.monitoring.repository.FileNames;
 import java.util.List;
 import java.util.stream.Stream;
 
-/**
- * The main settings of an SQL exporter, which select the collectors that it runs.
- *
- * @param isEmbedded whether the settings are a text inside another file, such as a ConfigMap
- */
-public record CollectorChoice(ConfigFile settings, boolean isEmbedded) {
+/** The main settings of an SQL exporter, which select the collectors that it runs. */
+public record CollectorChoice(SettingsFile file) {
 
   static boolean isIn(ConfigFile settings) {
     return users(settings).anyMatch(each -> each.has("collectors") || each.has("data_source_name"));
@@ -19,14 +15,14 @@ public record CollectorChoice(ConfigFile settings, boolean isEmbedded) {
 
   /** Whether the target or a job runs a collector. */
   public boolean maySelect(String collector) {
-    return users(settings)
+    return users(file.content())
         .flatMap(each -> each.itemsOrPlaceholder("collectors").stream())
         .anyMatch(pattern -> mayMatch(pattern.text(), collector));
   }
 
   /** Whether the exporter reads the collectors of another file, which has one of these paths. */
   public boolean mayLoad(List<String> paths) {
-    return settings.itemsOrPlaceholder("collector_files").stream()
+    return file.content().itemsOrPlaceholder("collector_files").stream()
         .map(pattern -> FileNames.last(pattern.text()))
         .anyMatch(
             pattern -> paths.stream().anyMatch(path -> mayMatch(pattern, FileNames.last(path))));

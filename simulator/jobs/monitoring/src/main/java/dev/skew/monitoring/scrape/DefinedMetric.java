@@ -2,6 +2,8 @@ package dev.skew.monitoring.scrape;
 
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.FileNames;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -13,28 +15,39 @@ import java.util.stream.Stream;
  * @param name can hold references to the groups of a match, such as {@code $1}
  * @param entry its entry in the settings
  * @param group the module of the JSON exporter, or the collector of the SQL exporter, that has it
- * @param isEmbedded whether the settings are a text inside another file, such as a ConfigMap
  */
 public record DefinedMetric(
-    Exporter exporter, String name, ConfigFile entry, Optional<String> group, boolean isEmbedded) {
+    Exporter exporter, String name, ConfigFile entry, Optional<String> group, SettingsFile file) {
   private static final Pattern REFERENCE = Pattern.compile("\\$(\\d+|\\{\\w+})");
   private static final Pattern ILLEGAL = Pattern.compile("[^\\w:*]");
   private static final Pattern SUFFIX = Pattern.compile("_(total|sum|count|bucket)$");
 
   /** The exporters that take the names of their metrics from their settings. */
   public enum Exporter {
-    JSON("json", "7979"),
-    SQL("sql", "9399"),
-    STATSD("statsd", "9102"),
-    JMX("jmx", "5556");
+    JSON("JSON", "7979"),
+    SQL("SQL", "9399"),
+    STATSD("StatsD", "9102"),
+    JMX("JMX", "5556");
 
     private final Predicate<String> isNamedBy;
+    private final String word;
     private final String port;
 
     Exporter(String word, String port) {
       // The name mysql does not suggest the SQL exporter.
       this.isNamedBy = Pattern.compile("(?i)(?<![a-z])" + word).asPredicate();
+      this.word = word;
       this.port = port;
+    }
+
+    /** Its name in a sentence. */
+    public String title() {
+      return "the " + word + " exporter";
+    }
+
+    /** Whether the name of a program or a host suggests this exporter. */
+    public boolean isNamedBy(String name) {
+      return isNamedBy.test(name);
     }
 
     /** Whether the names or the port of a target suggest this exporter. */
@@ -56,9 +69,38 @@ public record DefinedMetric(
 
   /** Whether it can produce a metric, or one of the series of a counter or a histogram. */
   public boolean mayProduce(String metric) {
-    boolean addsSuffix = exporter == Exporter.JMX || exporter == Exporter.STATSD;
+    boolean addsSuffix =
+        exporter == Exporter.JMX
+            || (exporter == Exporter.STATSD && (!metric.endsWith("_bucket") || hasBuckets()));
     String stem = addsSuffix ? SUFFIX.matcher(metric).replaceFirst("") : metric;
     return Stream.of(metric, stem).anyMatch(FileNames.glob(namePattern(name)));
+  }
+
+  /** Whether a part of the name comes from a bean, and is changed to lower case. */
+  public boolean lowersCase() {
+    return name.contains("$") && file.content().isTrue("lowercaseOutputName");
+  }
+
+  /** Whether its entry gives the series a label. */
+  public boolean statesLabel(String label) {
+    boolean ignoresCase = file.content().isTrue("lowercaseOutputLabelNames");
+    return Stream.of(
+            entry.entries("labels").keySet(),
+            entry.entries("static_labels").keySet(),
+            entry.texts("key_labels"),
+            List.of(entry.text("value_label")))
+        .flatMap(Collection::stream)
+        .anyMatch(each -> ignoresCase ? each.equalsIgnoreCase(label) : each.equals(label));
+  }
+
+  /** The StatsD exporter makes a summary of a timer, unless the settings ask for a histogram. */
+  private boolean hasBuckets() {
+    return Stream.of(entry, file.content().section("defaults"))
+        .flatMap(each -> Stream.of(each.text("observer_type"), each.text("timer_type")))
+        .filter(type -> !type.isEmpty())
+        .findFirst()
+        .filter(type -> !type.equals("summary"))
+        .isPresent();
   }
 
   /** Exporters replace the characters that the name of a metric cannot have. */

@@ -1,6 +1,7 @@
 package dev.skew.monitoring.scrape;
 
 import dev.skew.monitoring.repository.ConfigFile;
+import dev.skew.monitoring.repository.Mount;
 import dev.skew.monitoring.repository.Repository;
 import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
 import java.util.ArrayList;
@@ -32,11 +33,19 @@ public final class ExporterSettings {
   private record Content(
       List<DefinedMetric> metrics, List<CollectorChoice> choices, List<String> mappedNames) {}
 
-  /** A part of a file, or of a text inside a file. */
-  private record Section(ConfigFile content, boolean isDocument, boolean isEmbedded) {
+  /**
+   * A part of a file, or of a text inside a file.
+   *
+   * @param id as in {@link SettingsFile}
+   */
+  private record Section(ConfigFile content, boolean isDocument, Optional<String> id) {
+
+    SettingsFile asFile() {
+      return new SettingsFile(content, id);
+    }
 
     DefinedMetric define(Exporter exporter, String name, ConfigFile entry) {
-      return new DefinedMetric(exporter, name, entry, Optional.empty(), isEmbedded);
+      return new DefinedMetric(exporter, name, entry, Optional.empty(), asFile());
     }
   }
 
@@ -66,30 +75,39 @@ public final class ExporterSettings {
   }
 
   private List<Section> sections() {
-    List<Section> ofFiles =
-        repository.files().keySet().stream()
-            .filter(name -> name.matches(".*\\.ya?ml"))
-            .filter(name -> repository.linesOf(name).stream().anyMatch(KEY.asPredicate()))
-            .flatMap(name -> repository.documentsOf(name).stream())
-            .flatMap(document -> sectionsOf(document, /* isEmbedded= */ false))
-            .toList();
-    Stream<Section> embedded =
-        ofFiles.stream()
-            .map(Section::content)
-            .filter(value -> value.text().contains("\n") && KEY.matcher(value.text()).find())
-            .flatMap(value -> Repository.parse(value, value.text()).stream())
-            .flatMap(document -> sectionsOf(document, /* isEmbedded= */ true));
-    return Stream.concat(ofFiles.stream(), embedded).toList();
+    return repository.files().keySet().stream()
+        .filter(name -> name.matches(".*\\.ya?ml"))
+        .filter(name -> repository.linesOf(name).stream().anyMatch(KEY.asPredicate()))
+        .flatMap(name -> repository.documentsOf(name).stream())
+        .flatMap(
+            document ->
+                Stream.concat(
+                    sectionsOf(document, Optional.of(document.id())), embeddedIn(document)))
+        .toList();
+  }
+
+  private static Stream<Section> embeddedIn(ConfigFile document) {
+    if (!document.text("kind").equals("ConfigMap")) {
+      return document.descendants().flatMap(value -> sectionsOfText(value, Optional.empty()));
+    }
+    String volume = Mount.volume(document.text("metadata", "name"));
+    return document.entries("data").entrySet().stream()
+        .flatMap(
+            each -> sectionsOfText(each.getValue(), Optional.of(volume + "/" + each.getKey())));
+  }
+
+  private static Stream<Section> sectionsOfText(ConfigFile value, Optional<String> id) {
+    String text = value.text();
+    return text.contains("\n") && KEY.matcher(text).find()
+        ? Repository.parse(value, text).stream().flatMap(document -> sectionsOf(document, id))
+        : Stream.empty();
   }
 
   /** The first of the descendants is the document itself. */
-  private static Stream<Section> sectionsOf(ConfigFile document, boolean isEmbedded) {
+  private static Stream<Section> sectionsOf(ConfigFile document, Optional<String> id) {
     return Stream.concat(
-        Stream.of(new Section(document, /* isDocument= */ true, isEmbedded)),
-        document
-            .descendants()
-            .skip(1)
-            .map(part -> new Section(part, /* isDocument= */ false, isEmbedded)));
+        Stream.of(new Section(document, /* isDocument= */ true, id)),
+        document.descendants().skip(1).map(part -> new Section(part, /* isDocument= */ false, id)));
   }
 
   private static Content read(List<Section> sections) {
@@ -97,7 +115,7 @@ public final class ExporterSettings {
         sections.stream().flatMap(ExporterSettings::metricsOf).toList(),
         sections.stream()
             .filter(section -> CollectorChoice.isIn(section.content))
-            .map(section -> new CollectorChoice(section.content, section.isEmbedded))
+            .map(section -> new CollectorChoice(section.asFile()))
             .toList(),
         sections.stream()
             .flatMap(section -> section.content.items("mappings").stream())
@@ -139,7 +157,7 @@ public final class ExporterSettings {
                         entry.text("name") + suffix,
                         entry,
                         name,
-                        section.isEmbedded)));
+                        section.asFile())));
       }
     }
     return metrics.stream();
@@ -152,7 +170,7 @@ public final class ExporterSettings {
         .map(
             entry ->
                 new DefinedMetric(
-                    Exporter.SQL, entry.text("metric_name"), entry, collector, section.isEmbedded));
+                    Exporter.SQL, entry.text("metric_name"), entry, collector, section.asFile()));
   }
 
   private static Stream<DefinedMetric> ofStatsd(Section section) {
