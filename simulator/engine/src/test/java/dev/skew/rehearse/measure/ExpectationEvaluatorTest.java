@@ -1,19 +1,19 @@
 package dev.skew.rehearse.measure;
 
+import static dev.skew.rehearse.measure.Evaluators.AT_MOST_5;
+import static dev.skew.rehearse.measure.Evaluators.SECOND;
+import static dev.skew.rehearse.measure.Evaluators.evaluator;
+import static dev.skew.rehearse.measure.Evaluators.run;
+import static dev.skew.rehearse.measure.Evaluators.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.skew.rehearse.measure.Evaluators.Readings;
 import dev.skew.rehearse.meter.Meter;
 import dev.skew.rehearse.meter.OperationMeters;
 import dev.skew.rehearse.meter.Verdicts;
-import dev.skew.rehearse.monitor.TelemetryMeters;
-import dev.skew.rehearse.scenario.Model;
 import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.rehearse.simulation.Report.Scope;
-import dev.skew.rehearse.simulation.RunListener;
-import dev.skew.rehearse.simulation.RunRequest;
-import dev.skew.rehearse.simulation.TestScenarios;
-import dev.skew.rehearse.timeline.TimelineWriter;
 import dev.skew.world.check.CheckOptions;
 import dev.skew.world.check.CheckSuite;
 import dev.skew.world.kv.Consistency;
@@ -31,9 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Numeric expectations here compare with 5, in a run of three seconds. */
 class ExpectationEvaluatorTest {
 
-  private static final long SECOND = 1_000_000_000;
-  private static final String AT_MOST_5 = ", comparator: at-most, value: 5";
-
   /** The one read that the checkers have seen. */
   enum Read {
     NONE,
@@ -50,16 +47,6 @@ class ExpectationEvaluatorTest {
     @Override
     public Optional<String> error() {
       return Optional.of("duplicate series");
-    }
-  }
-
-  /**
-   * @param values the readings of seconds 1 to 3, separated by spaces
-   */
-  private record Readings(String values, double uncertainty) implements Meter {
-    @Override
-    public double value(long atNanos) {
-      return Double.parseDouble(values.split(" ", -1)[(int) (atNanos / SECOND) - 1]);
     }
   }
 
@@ -295,42 +282,5 @@ class ExpectationEvaluatorTest {
     Verdicts verdicts = new Verdicts();
     verdicts.add("store", suite);
     return verdicts;
-  }
-
-  private static Scenario scenario(int model, String expectation) {
-    return TestScenarios.read(
-        """
-        name: a
-        model: %d
-        duration: 3s
-        topology: { nodes: [{ role: client }] }
-        expect: [{ %s }]
-        """
-            .formatted(model, expectation));
-  }
-
-  private static ExpectationEvaluator evaluator(Scenario scenario, Meter meter) {
-    return new ExpectationEvaluator(scenario.expect().get(0), meter, new Verdicts(), scenario);
-  }
-
-  private static ExpectationResult run(String keys, Meter meter, int seconds, boolean stopped) {
-    Scenario scenario = scenario(Model.DEFAULT.number(), keys + AT_MOST_5);
-    return run(scenario, evaluator(scenario, meter), seconds, stopped);
-  }
-
-  private static ExpectationResult run(
-      Scenario scenario, ExpectationEvaluator evaluator, int seconds, boolean stopped) {
-    for (long now = 0; now <= seconds * SECOND; now += SECOND) {
-      evaluator.sample(now);
-      if (now == evaluator.startNanos()) {
-        evaluator.begin();
-      } else if (now == evaluator.endNanos()) {
-        evaluator.end(now);
-      }
-    }
-    return evaluator.evaluate(
-        stopped,
-        seconds * SECOND,
-        new TelemetryMeters(RunRequest.of(scenario, 1), RunListener.NONE, new TimelineWriter()));
   }
 }
