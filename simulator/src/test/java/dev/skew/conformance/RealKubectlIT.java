@@ -29,8 +29,21 @@ class RealKubectlIT {
         post clock "{\\"action\\": \\"step\\", \\"by\\": \\"$1s\\"}"
         until [ "$(state state)" = paused ]; do command sleep 0.05; done
       }
+      # kubectl 1.34 waits forever if a StatefulSet replaces the pod before the watch has started.
+      delete_pod() {
+        : >requests.log
+        command kubectl "$@" -v=6 2>requests.log &
+        while kill -0 $! 2>/dev/null && ! grep -q watch=true requests.log; do command sleep 0.05; done
+        post clock '{"speed": 1}'
+        wait $!
+        local status=$?
+        post clock '{"speed": 0}'
+        grep -v '^I[0-9]' requests.log >&2
+        return $status
+      }
       kubectl() {
         case "$1 $2" in
+          'delete pod') delete_pod "$@" ;;
           wait* | drain* | delete* | 'rollout status')
             post clock '{"speed": 1}'
             command kubectl "$@"
