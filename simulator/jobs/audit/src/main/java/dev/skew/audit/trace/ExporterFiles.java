@@ -1,5 +1,6 @@
 package dev.skew.audit.trace;
 
+import dev.skew.monitoring.Wiring;
 import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
@@ -14,12 +15,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Tells which settings the exporter in a container can read.
- *
- * @param allChoices the main settings of all SQL exporters in the repository
- */
-record ExporterFiles(Container container, List<CollectorChoice> allChoices) {
+/** Tells which settings the exporter in a container can read. */
+record ExporterFiles(Container container, Wiring wiring) {
 
   private static final String MAPPING_FLAG = "--statsd.mapping-config";
   private static final Pattern PUBLISHER =
@@ -53,12 +50,33 @@ record ExporterFiles(Container container, List<CollectorChoice> allChoices) {
   List<CollectorChoice> choices() {
     List<CollectorChoice> mounted = mountedChoices();
     return mounted.isEmpty()
-        ? allChoices.stream().filter(each -> mayHaveUnseen(each.file(), Exporter.SQL)).toList()
+        ? allChoices().stream().filter(each -> mayHaveUnseen(each.file(), Exporter.SQL)).toList()
         : mounted;
   }
 
+  private List<CollectorChoice> allChoices() {
+    return wiring.exporterSettings().collectorChoices();
+  }
+
+  /** Whether an SQL exporter starts with a file of the repository that is empty or invalid. */
+  private boolean hasUnusableChoice() {
+    return mountedChoices().isEmpty()
+        && statedPath(Exporter.SQL).filter(this::isFileOfRepository).isPresent();
+  }
+
+  private boolean isFileOfRepository(String path) {
+    return container.mountsAt(path).stream()
+        .flatMap(
+            mount ->
+                mount
+                    .source()
+                    .map(source -> source + path.substring(mount.target().length()))
+                    .stream())
+        .anyMatch(wiring.repository().files()::containsKey);
+  }
+
   private List<CollectorChoice> mountedChoices() {
-    return allChoices.stream().filter(each -> isMounted(each.file(), Exporter.SQL)).toList();
+    return allChoices().stream().filter(each -> isMounted(each.file(), Exporter.SQL)).toList();
   }
 
   /** The main settings of an SQL exporter can name a file of collectors at any path. */
@@ -90,13 +108,14 @@ record ExporterFiles(Container container, List<CollectorChoice> allChoices) {
         .filter(any -> !container.runsScript());
   }
 
-  /** Whether the stock image of an exporter is given no settings at all. */
+  /** Whether the stock image of an exporter is given no usable settings. */
   private boolean lacksSettings(Exporter exporter) {
     if (container.hasOtherFiles() || !hasStockImage(exporter)) {
       return false;
     }
     // The StatsD exporter reads no mapping unless a flag names one.
     return (exporter == Exporter.STATSD && container.option(MAPPING_FLAG).isEmpty())
+        || (exporter == Exporter.SQL && hasUnusableChoice())
         || statedPath(exporter).filter(path -> container.mountsAt(path).isEmpty()).isPresent();
   }
 

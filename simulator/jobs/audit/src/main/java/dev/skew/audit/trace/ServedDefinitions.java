@@ -12,6 +12,7 @@ import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
 import dev.skew.monitoring.scrape.Target;
 import dev.skew.monitoring.scrape.TargetPrograms;
 import dev.skew.observe.telemetry.LabelMatcher;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,6 +23,8 @@ public final class ServedDefinitions {
 
   private final Wiring wiring;
   private final Scrapes scrapes;
+  private final IdentityHashMap<Target, List<Container>> podContainers =
+      new IdentityHashMap<>(); // never iterated
 
   public ServedDefinitions(PrometheusServer server, Wiring wiring) {
     this(new Scrapes(server, new TargetPrograms(wiring.hosts())), wiring);
@@ -70,7 +73,7 @@ public final class ServedDefinitions {
       return mayRunExporter && mayCollect(definition, choices, List.of());
     }
     return containers.stream()
-        .map(container -> new ExporterFiles(container, choices))
+        .map(container -> new ExporterFiles(container, wiring))
         .filter(
             files ->
                 mayRunExporter || files.showsExporter(definition.exporter())
@@ -86,28 +89,28 @@ public final class ServedDefinitions {
     if (!services.isEmpty()) {
       return services;
     }
-    List<Manifest> workloads = workloadsAt(target);
-    List<Container> inPods =
-        wiring.containers().stream()
-            .filter(each -> each.workload().filter(workloads::contains).isPresent())
-            .toList();
+    List<Container> inPods = podContainers.computeIfAbsent(target, this::containersInPodsAt);
     List<Container> exporters =
         inPods.stream().filter(each -> exporter.isNamedBy(each.program())).toList();
     return exporters.isEmpty() ? inPods : exporters;
   }
 
   /** A chart fills its ConfigMaps from other files, so its workloads are left out. */
-  private List<Manifest> workloadsAt(Target target) {
+  private List<Container> containersInPodsAt(Target target) {
     Stream<Manifest> named =
         target.address().stream()
             .flatMap(
                 address -> wiring.cluster().named(address.host().split("\\.", -1)[0]).stream());
-    return target
-        .workload()
-        .map(Stream::of)
-        .orElse(named)
-        .flatMap(object -> wiring.cluster().workloadsOf(object).stream())
-        .filter(workload -> !workload.isGenerated())
+    List<Manifest> workloads =
+        target
+            .workload()
+            .map(Stream::of)
+            .orElse(named)
+            .flatMap(object -> wiring.cluster().workloadsOf(object).stream())
+            .filter(workload -> !workload.isGenerated())
+            .toList();
+    return wiring.containers().stream()
+        .filter(each -> each.workload().filter(workloads::contains).isPresent())
         .toList();
   }
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metrics that a team defines in the settings of an exporter, and changes that lose them. */
 class ExporterSettingsTest {
@@ -216,18 +217,19 @@ class ExporterSettingsTest {
   @ParameterizedTest
   @CsvSource({"'*.collector.yml', false", "orders.collector.yml, true"})
   void aCollectorInItsOwnFileMustBeLoaded(String pattern, boolean isLost) {
-    Team before =
-        Exporter.SQL
-            .team()
-            .without(SETTINGS)
-            .adding(SETTINGS, "target: { collectors: [mails] }\ncollector_files: ['m*.yml']")
-            .adding(
-                "ops/mails.yml",
-                "collector_name: mails\nmetrics: [{ metric_name: mail_queue_depth }]")
-            .replacing(MOUNT, MOUNT + ", ./ops/mails.yml:/mails.collector.yml");
+    Team before = withCollectorFile();
 
     assertThat(changes(before, before.replacing("m*.yml", pattern)).contains("regression"))
         .isEqualTo(isLost);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "target:\n\tcollectors: [mails]", "jobs: []"})
+  void noCollectorRunsIfTheMainSettingsAreUnusable(String settings) {
+    Team before = withCollectorFile().replacing("--statsd.mapping-config", "-config.file");
+
+    assertThat(changes(before, before.without(SETTINGS).adding(SETTINGS, settings)))
+        .contains("regression");
   }
 
   @Test
@@ -414,6 +416,16 @@ class ExporterSettingsTest {
     assertThat(changes(before, removed.adding(SETTINGS + ".j2", Exporter.JSON.settings)))
         .containsExactly("not-compared");
     assertThat(changes(before, removed)).containsExactly("regression");
+  }
+
+  private static Team withCollectorFile() {
+    return Exporter.SQL
+        .team()
+        .without(SETTINGS)
+        .adding(SETTINGS, "target: { collectors: [mails] }\ncollector_files: ['m*.yml']")
+        .adding(
+            "ops/mails.yml", "collector_name: mails\nmetrics: [{ metric_name: mail_queue_depth }]")
+        .replacing(MOUNT, MOUNT + ", ./ops/mails.yml:/mails.collector.yml");
   }
 
   private static List<String> changes(Team before, Team now) {
