@@ -14,8 +14,8 @@ import dev.skew.rehearse.scenario.Scenario;
 import dev.skew.rehearse.simulation.CheckResult;
 import dev.skew.rehearse.simulation.Report.ExpectationResult;
 import dev.skew.world.fault.FaultCommand;
-import dev.skew.world.fault.FaultSyntaxException;
-import dev.skew.world.fault.grammar.FaultGrammar;
+import dev.skew.world.fault.NodeFault;
+import dev.skew.world.fault.NodeSelector;
 import dev.skew.world.fault.nemesis.FaultEvent;
 import dev.skew.world.kv.Consistency;
 import dev.skew.world.kv.Operation;
@@ -98,18 +98,17 @@ class ExpectationEvidenceTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"true, true", "false, false"})
-  void anOperationMustMeetTheFault(boolean operatesDuringFault, boolean met)
-      throws FaultSyntaxException {
-    FaultCommand pause =
-        FaultGrammar.parse("chaos node pause --nodes client-0").steps().get(0).command();
-    ofOperations.begin();
-    ofOperations.onFault(1, new FaultEvent.Injected("a", pause, List.of(CLIENT)), Optional.empty());
-    if (operatesDuringFault) {
-      operateAt(2);
+  @CsvSource({", false, true", "nothing calls it, false, false", "nothing calls it, true, true"})
+  void anOperationMustBeAbleToMeetTheFaultOfItsWindow(
+      String whyUnreached, boolean endsBeforeWindow, boolean met) {
+    FaultCommand pause = FaultCommand.of(new NodeFault.Pause(), NodeSelector.named(CLIENT.name()));
+    ofOperations.onFault(
+        1, new FaultEvent.Injected("a", pause, List.of(CLIENT)), Optional.ofNullable(whyUnreached));
+    if (endsBeforeWindow) {
+      ofOperations.onFaultEnded(2, new FaultEvent.Cleared("a", pause, List.of(CLIENT)));
     }
-    ofOperations.onFaultEnded(3, new FaultEvent.Cleared("a", pause, List.of(CLIENT)));
-    operateAt(4);
+    ofOperations.begin();
+    operateAt(3);
 
     assertThat(run(onOperations, ofOperations, 3, false).met()).isEqualTo(met);
   }
