@@ -5,7 +5,6 @@ import dev.skew.monitoring.repository.FileNames;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,13 +28,13 @@ public record DefinedMetric(
     STATSD("StatsD", "9102"),
     JMX("JMX", "5556");
 
-    private final Predicate<String> isNamedBy;
+    private final Pattern inName;
     private final String word;
     private final String port;
 
     Exporter(String word, String port) {
       // The name mysql does not suggest the SQL exporter.
-      this.isNamedBy = Pattern.compile("(?i)(?<![a-z])" + word).asPredicate();
+      this.inName = Pattern.compile("(?i)(?<![a-z])" + word);
       this.word = word;
       this.port = port;
     }
@@ -47,12 +46,12 @@ public record DefinedMetric(
 
     /** Whether the name of a program or a host suggests this exporter. */
     public boolean isNamedBy(String name) {
-      return isNamedBy.test(name);
+      return inName.matcher(name).find();
     }
 
     /** Whether the names or the port of a target suggest this exporter. */
     public boolean seemsToRunAt(Target target, TargetPrograms.Program program) {
-      return target.port().equals(port) || program.names().stream().anyMatch(isNamedBy);
+      return target.port().equals(port) || program.names().stream().anyMatch(this::isNamedBy);
     }
   }
 
