@@ -72,7 +72,7 @@ record ExporterFiles(Container container, Wiring wiring) {
                     .source()
                     .map(source -> source + path.substring(mount.target().length()))
                     .stream())
-        .anyMatch(wiring.repository().files()::containsKey);
+        .anyMatch(id -> wiring.repository().files().containsKey(id));
   }
 
   private List<CollectorChoice> mountedChoices() {

@@ -76,7 +76,7 @@ public final class ServedDefinitions {
         .map(container -> new ExporterFiles(container, wiring))
         .filter(
             files ->
-                mayRunExporter || files.showsExporter(definition.exporter())
+                (mayRunExporter || files.showsExporter(definition.exporter()))
                     ? files.mayLoad(definition)
                     : files.mount(definition))
         .anyMatch(
