@@ -143,7 +143,7 @@ public final class ServedDefinitions {
    * Whether an SQL exporter may run the collector of a metric. If its main settings are not in the
    * repository, it may run any collector.
    *
-   * @param paths those of the collector's file in the exporter's container
+   * @param paths the paths of the collector's file in the exporter's container
    */
   private static boolean mayCollect(
       DefinedMetric definition, List<CollectorChoice> choices, List<String> paths) {

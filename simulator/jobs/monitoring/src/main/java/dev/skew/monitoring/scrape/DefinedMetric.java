@@ -39,7 +39,7 @@ public record DefinedMetric(
       this.port = port;
     }
 
-    /** Its name in a sentence. */
+    /** The name of the exporter in a sentence. */
     public String title() {
       return "the " + word + " exporter";
     }
