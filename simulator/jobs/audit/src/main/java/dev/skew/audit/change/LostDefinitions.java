@@ -46,8 +46,13 @@ final class LostDefinitions {
       return on(way).of(selector.metric(), selector.matchers());
     }
 
-    boolean needsPresumedAgent(Answers.Way way, VectorSelector selector) {
-      return on(way).withoutPresumedAgents(selector.metric(), selector.matchers()).isEmpty();
+    boolean needsPresumedOption(Answers.Way way, VectorSelector selector) {
+      return on(way).withoutPresumedOptions(selector.metric(), selector.matchers()).isEmpty();
+    }
+
+    boolean mayAddLabel(
+        String label, DefinedMetric definition, Answers.Way way, VectorSelector selector) {
+      return on(way).mayAddLabel(label, definition, selector.matchers());
     }
 
     private ServedDefinitions on(Answers.Way way) {
@@ -93,7 +98,7 @@ final class LostDefinitions {
       return Optional.empty();
     }
     return damageTo(earlier.get(), selector, way)
-        .or(() -> lostAgent(selector, passage.before(), way))
+        .or(() -> lostOption(earlier.get(), selector, passage.before(), way))
         .map(
             damage ->
                 new Loss(
@@ -143,7 +148,9 @@ final class LostDefinitions {
         .map(LabelMatcher::name)
         .filter(earlier::statesLabel)
         .filter(label -> successors.stream().noneMatch(each -> each.statesLabel(label)))
-        .filter(label -> !mayAdd(way.trace().server(), label))
+        .filter(
+            label ->
+                successors.stream().noneMatch(each -> now.mayAddLabel(label, each, way, selector)))
         .findFirst()
         .map(
             label ->
@@ -152,22 +159,19 @@ final class LostDefinitions {
                     "%s no longer gives it the label %s".formatted(exporter, label)));
   }
 
-  /** Another application may have the same rules in its image, but nothing shows that. */
-  private Optional<Damage> lostAgent(
-      VectorSelector selector, Answers.Way earlier, Answers.Way way) {
-    return now.needsPresumedAgent(way, selector) && !before.needsPresumedAgent(earlier, selector)
-        ? Optional.of(new Damage(Loss.Kind.UNDECIDED, "no JMX exporter is known to load its rule"))
-        : Optional.empty();
-  }
-
-  /** Whether a target or the relabeling of a job can give a label to a series. */
-  private static boolean mayAdd(PrometheusServer server, String label) {
-    return server.jobs().stream()
-        .anyMatch(
-            job ->
-                job.metricRelabeling().mayWrite(label)
-                    || job.targets().stream()
-                        .anyMatch(each -> !each.labels().closed().lacks(label)));
+  /** An image may have the option that loads the settings, but nothing shows that. */
+  private Optional<Damage> lostOption(
+      DefinedMetric definition, VectorSelector selector, Answers.Way earlier, Answers.Way way) {
+    Optional<String> reason =
+        switch (definition.exporter()) {
+          case JMX -> Optional.of("no JMX exporter is known to load its rule");
+          case STATSD -> Optional.of("no StatsD exporter is known to load its mapping");
+          case JSON, SQL -> Optional.empty();
+        };
+    return reason
+        .filter(any -> now.needsPresumedOption(way, selector))
+        .filter(any -> !before.needsPresumedOption(earlier, selector))
+        .map(text -> new Damage(Loss.Kind.UNDECIDED, text));
   }
 
   /** Whether something other than a general rule, such as {@code $1_$2}, explains a metric. */

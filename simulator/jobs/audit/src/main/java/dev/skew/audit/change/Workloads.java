@@ -25,7 +25,6 @@ final class Workloads {
   private static final String RELEASE = "release";
   private static final Pattern CUSTOM_GROUP =
       Pattern.compile("(?!monitoring\\.coreos|operator\\.victoriametrics|.*k8s\\.io)[^/]*\\..*");
-  private static final Pattern IN_CLUSTER = Pattern.compile("[^.]+(\\.[^.]+(\\.svc(\\..*)?)?)?");
 
   private final Wiring wiring;
   private final Revision revision;
@@ -165,11 +164,8 @@ final class Workloads {
     if (!containers.isEmpty()) {
       return (beside.isEmpty() ? containers : beside).stream().map(this::register).toList();
     }
-    if (!IN_CLUSTER.matcher(address.host()).matches()) {
-      return List.of();
-    }
-    return wiring.cluster().named(address.host().split("\\.", -1)[0]).stream()
-        .filter(each -> each.isService() && !each.isGenerated())
+    return wiring.cluster().servicesAt(address.host()).stream()
+        .filter(each -> !each.isGenerated())
         .flatMap(each -> behind(each).stream())
         .toList();
   }

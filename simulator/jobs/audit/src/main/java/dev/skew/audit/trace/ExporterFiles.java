@@ -46,37 +46,11 @@ record ExporterFiles(Container container, Wiring wiring) {
     return file.id().map(container::pathsOf).orElse(List.of());
   }
 
-  /** The main settings that an SQL exporter in the container may read. */
-  List<CollectorChoice> choices() {
-    List<CollectorChoice> mounted = mountedChoices();
-    return mounted.isEmpty()
-        ? allChoices().stream().filter(each -> mayHaveUnseen(each.file(), Exporter.SQL)).toList()
-        : mounted;
-  }
-
-  private List<CollectorChoice> allChoices() {
-    return wiring.exporterSettings().collectorChoices();
-  }
-
-  /** Whether an SQL exporter starts with a file of the repository that is empty or invalid. */
-  private boolean hasUnusableChoice() {
-    return mountedChoices().isEmpty()
-        && statedPath(Exporter.SQL).filter(this::isFileOfRepository).isPresent();
-  }
-
-  private boolean isFileOfRepository(String path) {
-    return container.mountsAt(path).stream()
-        .flatMap(
-            mount ->
-                mount
-                    .source()
-                    .map(source -> source + path.substring(mount.target().length()))
-                    .stream())
-        .anyMatch(id -> wiring.repository().files().containsKey(id));
-  }
-
-  private List<CollectorChoice> mountedChoices() {
-    return allChoices().stream().filter(each -> isMounted(each.file(), Exporter.SQL)).toList();
+  /** The main settings of an SQL exporter that are mounted where it reads them. */
+  List<CollectorChoice> mountedChoices() {
+    return wiring.exporterSettings().collectorChoices().stream()
+        .filter(each -> isMounted(each.file(), Exporter.SQL))
+        .toList();
   }
 
   /** The main settings of an SQL exporter can name a file of collectors at any path. */
@@ -93,7 +67,7 @@ record ExporterFiles(Container container, Wiring wiring) {
   }
 
   /** The absolute path with which the container starts the exporter. */
-  private Optional<String> statedPath(Exporter exporter) {
+  Optional<String> statedPath(Exporter exporter) {
     Optional<String> path =
         switch (exporter) {
           case JSON, SQL -> container.option("--config.file");
@@ -108,15 +82,27 @@ record ExporterFiles(Container container, Wiring wiring) {
         .filter(any -> !container.runsScript());
   }
 
-  /** Whether the stock image of an exporter is given no usable settings. */
+  /** Whether an exporter is started without its settings. */
   private boolean lacksSettings(Exporter exporter) {
-    if (container.hasOtherFiles() || !hasStockImage(exporter)) {
-      return false;
+    if (!showsAllFiles(exporter)) {
+      // Arguments replace the command of a private image, in which a flag could be built in.
+      return hasNoMappingFlag(exporter) && !container.arguments().isEmpty();
     }
-    // The StatsD exporter reads no mapping unless a flag names one.
-    return (exporter == Exporter.STATSD && container.option(MAPPING_FLAG).isEmpty())
-        || (exporter == Exporter.SQL && hasUnusableChoice())
+    return hasNoMappingFlag(exporter)
         || statedPath(exporter).filter(path -> container.mountsAt(path).isEmpty()).isPresent();
+  }
+
+  /** The StatsD exporter reads no mapping unless a flag names one. */
+  boolean hasNoMappingFlag(Exporter exporter) {
+    return exporter == Exporter.STATSD
+        && exporter.isNamedBy(container.program())
+        && !container.hasOtherFiles()
+        && container.option(MAPPING_FLAG).isEmpty();
+  }
+
+  /** Whether the exporter has no files except those of its mounts. */
+  boolean showsAllFiles(Exporter exporter) {
+    return !container.hasOtherFiles() && hasStockImage(exporter);
   }
 
   /** A private image of the same name can have settings built in. */
@@ -125,7 +111,7 @@ record ExporterFiles(Container container, Wiring wiring) {
   }
 
   /** Whether a build, a script or a volume can bring a file into the container. */
-  private boolean mayHaveUnseen(SettingsFile file, Exporter exporter) {
+  boolean mayHaveUnseen(SettingsFile file, Exporter exporter) {
     Optional<String> id = file.id();
     // The manifest of a workload does not show what was built into its image.
     boolean mayBeBuiltIn =

@@ -44,7 +44,7 @@ final class Installations {
       return List.of(target.workload().get());
     }
     return target.address().stream()
-        .flatMap(address -> wiring.cluster().named(address.host().split("\\.", -1)[0]).stream())
+        .flatMap(address -> wiring.cluster().namedLike(address.host()).stream())
         .filter(Manifest::isService)
         .toList();
   }

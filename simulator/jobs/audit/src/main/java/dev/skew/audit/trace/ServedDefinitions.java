@@ -1,12 +1,9 @@
 package dev.skew.audit.trace;
 
 import dev.skew.monitoring.Wiring;
-import dev.skew.monitoring.evidence.Placeholders;
 import dev.skew.monitoring.prometheus.PrometheusServer;
-import dev.skew.monitoring.repository.ConfigFile;
 import dev.skew.monitoring.repository.Container;
 import dev.skew.monitoring.repository.Manifest;
-import dev.skew.monitoring.scrape.CollectorChoice;
 import dev.skew.monitoring.scrape.DefinedMetric;
 import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
 import dev.skew.monitoring.scrape.Target;
@@ -19,7 +16,6 @@ import java.util.stream.Stream;
 
 /** Tells which metrics in the settings of exporters can reach a server. */
 public final class ServedDefinitions {
-  private static final String MODULE_LABEL = "__param_module";
 
   private final Wiring wiring;
   private final Scrapes scrapes;
@@ -37,50 +33,64 @@ public final class ServedDefinitions {
 
   /**
    * The definitions of a metric that one of the selected targets may serve. Any application may run
-   * the JMX exporter as an agent.
+   * the JMX exporter as an agent, and a private image may give the StatsD exporter its mapping.
    */
   public List<DefinedMetric> of(String metric, List<LabelMatcher> matchers) {
-    return served(metric, matchers, /* presumesAgents= */ true);
+    return served(metric, matchers, /* presumesOptions= */ true);
   }
 
-  /** Like {@link #of}, but an application must show that it runs the JMX exporter. */
-  public List<DefinedMetric> withoutPresumedAgents(String metric, List<LabelMatcher> matchers) {
-    return served(metric, matchers, /* presumesAgents= */ false);
+  /** Like {@link #of}, but a container must show the option that loads the settings. */
+  public List<DefinedMetric> withoutPresumedOptions(String metric, List<LabelMatcher> matchers) {
+    return served(metric, matchers, /* presumesOptions= */ false);
+  }
+
+  /** Whether a selected target that may serve a definition, or its job, can add a label. */
+  public boolean mayAddLabel(String label, DefinedMetric definition, List<LabelMatcher> matchers) {
+    return scrapesOf(definition, matchers, /* presumesOptions= */ true)
+        .anyMatch(
+            scrape ->
+                scrape.job().metricRelabeling().mayWrite(label)
+                    || !scrape.target().labels().closed().lacks(label));
   }
 
   private List<DefinedMetric> served(
-      String metric, List<LabelMatcher> matchers, boolean presumesAgents) {
+      String metric, List<LabelMatcher> matchers, boolean presumesOptions) {
     return wiring.exporterSettings().definitionsOf(metric).stream()
         .filter(
-            definition ->
-                scrapes.select(matchers, /* isOfScrape= */ false).stream()
-                    .anyMatch(scrape -> mayServe(scrape, definition, presumesAgents)))
+            definition -> scrapesOf(definition, matchers, presumesOptions).findAny().isPresent())
         .toList();
   }
 
-  private boolean mayServe(Scrape scrape, DefinedMetric definition, boolean presumesAgents) {
+  private Stream<Scrape> scrapesOf(
+      DefinedMetric definition, List<LabelMatcher> matchers, boolean presumesOptions) {
+    return scrapes.select(matchers, /* isOfScrape= */ false).stream()
+        .filter(scrape -> mayServe(scrape, definition, presumesOptions));
+  }
+
+  private boolean mayServe(Scrape scrape, DefinedMetric definition, boolean presumesOptions) {
     if (scrape.program().exporter().isPresent() || !mayRequest(scrape, definition)) {
       return false;
     }
+    Exporter exporter = definition.exporter();
     boolean mayRunExporter =
-        definition.exporter().seemsToRunAt(scrape.target(), scrape.program())
-            || (presumesAgents
-                && definition.exporter() == Exporter.JMX
+        exporter.seemsToRunAt(scrape.target(), scrape.program())
+            || (presumesOptions
+                && exporter == Exporter.JMX
                 && scrape.program().role() == TargetPrograms.Role.APPLICATION);
-    List<CollectorChoice> choices = wiring.exporterSettings().collectorChoices();
-    List<Container> containers = containersAt(scrape.target(), definition.exporter());
+    SqlCollectors collectors = new SqlCollectors(wiring.exporterSettings());
+    List<Container> containers = containersAt(scrape.target(), exporter);
     if (containers.isEmpty()) {
-      return mayRunExporter && mayCollect(definition, choices, List.of());
+      return mayRunExporter && (exporter != Exporter.SQL || collectors.mayRunElsewhere(definition));
     }
     return containers.stream()
         .map(container -> new ExporterFiles(container, wiring))
+        .filter(files -> presumesOptions || !files.hasNoMappingFlag(exporter))
         .filter(
             files ->
-                (mayRunExporter || files.showsExporter(definition.exporter()))
+                (mayRunExporter || files.showsExporter(exporter))
                     ? files.mayLoad(definition)
                     : files.mount(definition))
-        .anyMatch(
-            files -> mayCollect(definition, files.choices(), files.pathsOf(definition.file())));
+        .anyMatch(files -> exporter != Exporter.SQL || collectors.mayRunIn(files, definition));
   }
 
   /** The containers at a target. In a pod, one that is named after the exporter is preferred. */
@@ -99,8 +109,7 @@ public final class ServedDefinitions {
   private List<Container> containersInPodsAt(Target target) {
     Stream<Manifest> named =
         target.address().stream()
-            .flatMap(
-                address -> wiring.cluster().named(address.host().split("\\.", -1)[0]).stream());
+            .flatMap(address -> wiring.cluster().servicesAt(address.host()).stream());
     List<Manifest> workloads =
         target
             .workload()
@@ -116,48 +125,18 @@ public final class ServedDefinitions {
 
   /** Whether a scrape may ask the JSON exporter for the module of a metric. */
   private boolean mayRequest(Scrape scrape, DefinedMetric definition) {
-    Optional<ConfigFile> job = scrape.job().settings();
-    if (definition.exporter() != Exporter.JSON || definition.group().isEmpty() || job.isEmpty()) {
+    if (definition.exporter() != Exporter.JSON || scrape.job().settings().isEmpty()) {
       return true;
     }
-    String requested = job.get().texts("params", "module").stream().findFirst().orElse("default");
-    return requested.equals(definition.group().get())
-        || Placeholders.areIn(requested)
-        || mayHaveOwnModule(scrape.target(), job.get());
-  }
-
-  /** Relabeling and the labels of a target can also set the module. */
-  private boolean mayHaveOwnModule(Target target, ConfigFile job) {
-    String file = target.origin().source();
-    boolean isSetInFileOfTargets =
-        !file.equals(job.origin().source())
-            && wiring.repository().linesOf(file).stream()
-                .anyMatch(line -> line.contains(MODULE_LABEL));
-    return isSetInFileOfTargets
-        || target.labels().isOpen()
-        || job.mentions(MODULE_LABEL)
-        || job.items("static_configs").stream().anyMatch(each -> each.has("labels", MODULE_LABEL));
-  }
-
-  /**
-   * Whether an SQL exporter may run the collector of a metric. If its main settings are not in the
-   * repository, it may run any collector.
-   *
-   * @param paths the paths of the collector's file in the exporter's container
-   */
-  private static boolean mayCollect(
-      DefinedMetric definition, List<CollectorChoice> choices, List<String> paths) {
-    if (definition.exporter() != Exporter.SQL
+    // Discovery can give a target any label, including the one that sets the module.
+    Optional<String> requested =
+        scrape
+            .target()
+            .module()
+            .filter(any -> !scrape.target().labels().isOpen())
+            .map(module -> module.isEmpty() ? "default" : module);
+    return requested.isEmpty()
         || definition.group().isEmpty()
-        || choices.isEmpty()) {
-      return true;
-    }
-    return choices.stream()
-        .filter(choice -> choice.maySelect(definition.group().get()))
-        .anyMatch(
-            choice ->
-                paths.isEmpty()
-                    || choice.file().id().equals(definition.file().id())
-                    || choice.mayLoad(paths));
+        || requested.equals(definition.group());
   }
 }

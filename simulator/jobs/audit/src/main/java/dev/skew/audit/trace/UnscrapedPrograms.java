@@ -150,8 +150,7 @@ final class UnscrapedPrograms {
   /** A job can reach a workload through a Service or an alias that has another name. */
   private Stream<String> namesAt(Target target) {
     Stream<Manifest> addressed =
-        target.address().stream()
-            .flatMap(each -> wiring.cluster().named(each.host().split("\\.", -1)[0]).stream());
+        target.address().stream().flatMap(each -> wiring.cluster().namedLike(each.host()).stream());
     return Stream.concat(
         Stream.concat(target.workload().stream(), addressed)
             .flatMap(each -> wiring.cluster().workloadsOf(each).stream())

@@ -1,9 +1,13 @@
 package dev.skew.audit.change;
 
+import static dev.skew.audit.change.ExporterTeams.JOB;
+import static dev.skew.audit.change.ExporterTeams.MOUNT;
+import static dev.skew.audit.change.ExporterTeams.SETTINGS;
+import static dev.skew.audit.change.ExporterTeams.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.skew.audit.Team;
-import dev.skew.audit.finding.AuditFinding;
+import dev.skew.audit.change.ExporterTeams.Exporter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,57 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The metrics that a team defines in the settings of an exporter, and changes that lose them. */
 class ExporterSettingsTest {
-  private static final String SETTINGS = "ops/exporter.yml";
-  private static final String MOUNT = "./ops/exporter.yml:/config.yml";
-  private static final String JOB =
-      "  - { job_name: custom, static_configs: [{ targets: ['custom:9000'] }] }\n";
-
-  /** Each defines {@code mail_queue_depth}. */
-  private enum Exporter {
-    JSON(
-        "prometheuscommunity/json-exporter",
-        "modules: { default: { metrics: [{ name: mail_queue_depth, path: '{ .size }' }] } }"),
-    JSON_OBJECT(
-        "prometheuscommunity/json-exporter",
-        "metrics: [{ name: mail_queue, type: object, path: '{ .all }', values: { depth: 1 } }]"),
-    SQL(
-        "burningalchemist/sql_exporter",
-        """
-        target: { collectors: [mail*] }
-        collectors: [{ collector_name: mails, metrics: [{ metric_name: mail_queue_depth }] }]
-        """),
-    STATSD("prom/statsd-exporter", "mappings: [{ match: mail.size, name: mail_queue_depth }]"),
-    JMX(
-        "bitnami/jmx-exporter",
-        "lowercaseOutputName: true\nrules: [{ pattern: 'mail<name=(.+)>', name: Mail.$1_depth }]");
-
-    private final String image;
-    private final String settings;
-
-    Exporter(String image, String settings) {
-      this.image = image;
-      this.settings = settings;
-    }
-
-    Team team() {
-      return Team.alertingOn("mail_queue_depth > 100")
-          .adding(
-              "compose.yaml",
-              "  custom: { image: %s, command: [--statsd.mapping-config=/config.yml], volumes: [%s] }\n"
-                  .formatted(image, MOUNT))
-          .adding("ops/prometheus.yml", JOB)
-          .adding(SETTINGS, settings);
-    }
-
-    /** Skew compares metrics with source code only if the team has some. */
-    Team teamWithCode() {
-      return team().adding("app.py", "from prometheus_client import Gauge\n");
-    }
-
-    String renamed() {
-      return settings.replace("depth", "length");
-    }
-  }
 
   @ParameterizedTest
   @EnumSource
@@ -177,61 +130,6 @@ class ExporterSettingsTest {
     assertThat(team.findings().contains("not-exported")).isNotEqualTo(isDefined);
   }
 
-  @ParameterizedTest
-  @CsvSource({"/etc/exporter, false", "/var/lib/data, true"})
-  void aDirectoryOfTheHostCanHaveTheSettingsThatAFlagNames(String target, boolean isLost) {
-    Team before = Exporter.STATSD.team();
-    Team now =
-        before
-            .replacing("config=/config.yml", "config=/etc/exporter/config.yml")
-            .replacing(MOUNT, "/srv/exporter:" + target);
-
-    assertThat(changes(before, now).contains("regression")).isEqualTo(isLost);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"team, true", "__param_module, false"})
-  void aFileOfTargetsRequestsAnotherModuleOnlyByItsLabel(String label, boolean isLost) {
-    Team before =
-        Exporter.JSON
-            .team()
-            .replacing(
-                "static_configs: [{ targets: ['custom:9000'] }]",
-                "file_sd_configs: [{ files: [rules/targets.json] }]")
-            .adding(
-                "ops/alerts/targets.json",
-                "[{ \"targets\": [\"custom:9000\"], \"labels\": { \"zone\": \"queue\" } }]");
-    Team now = before.replacing("default:", "queue:").replacing("zone", label);
-
-    assertThat(changes(before, now).contains("regression")).isEqualTo(isLost);
-  }
-
-  @Test
-  void theSettingsOfAnotherSqlExporterSelectNoCollector() {
-    Team before = Exporter.SQL.team().adding("other.yml", "target: { collectors: [mails] }");
-
-    assertThat(changes(before, before.replacing("[mail*]", "[orders]")))
-        .containsExactly("regression");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"'*.collector.yml', false", "orders.collector.yml, true"})
-  void aCollectorInItsOwnFileMustBeLoaded(String pattern, boolean isLost) {
-    Team before = withCollectorFile();
-
-    assertThat(changes(before, before.replacing("m*.yml", pattern)).contains("regression"))
-        .isEqualTo(isLost);
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"", "target:\n\tcollectors: [mails]", "jobs: []"})
-  void noCollectorRunsIfTheMainSettingsAreUnusable(String settings) {
-    Team before = withCollectorFile().replacing("--statsd.mapping-config", "-config.file");
-
-    assertThat(changes(before, before.without(SETTINGS).adding(SETTINGS, settings)))
-        .contains("regression");
-  }
-
   @Test
   void aLostGeneralRuleMayTakeAMetricThatNothingElseExplains() {
     Team before = Exporter.JMX.team().replacing("Mail.$1_depth", "$1_depth");
@@ -304,11 +202,22 @@ class ExporterSettingsTest {
         .isEmpty();
   }
 
-  @Test
-  void anApplicationThatMayHaveTheRulesOfJmxLeavesTheirLossOpen() {
-    Team before = Exporter.JMX.team();
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "static_configs: [{ targets: ['host:9100'], labels: { queue: a } }]",
+        "metric_relabel_configs: [{ target_label: queue, replacement: a }]"
+      })
+  void theLabelOfAnotherJobDoesNotExcuseALostLabel(String settings) {
+    Team before =
+        Exporter.STATSD
+            .team()
+            .replacing("mail.size,", "mail.size, labels: { queue: a },")
+            .replacing(" > 100", "{queue=\"a\"} > 1")
+            .adding("ops/prometheus.yml", "  - { job_name: other, " + settings + " }\n");
 
-    assertThat(changes(before, before.replacing(MOUNT, ""))).containsExactly("not-compared");
+    assertThat(changes(before, before.replacing("size, labels: { queue", "size, labels: { kind")))
+        .containsExactly("regression");
   }
 
   @Test
@@ -317,87 +226,6 @@ class ExporterSettingsTest {
 
     assertThat(changes(before, before.replacing("lowercaseOutputName: true", "")))
         .containsExactly("not-compared");
-  }
-
-  @ParameterizedTest
-  @CsvSource({"/config.yml, false", "/other.yml, true"})
-  void theAgentOfJmxReadsTheFileThatItsOptionNames(String path, boolean isLost) {
-    Team before =
-        Exporter.JMX
-            .team()
-            .replacing(" > 100", "{job=\"custom\"} > 100")
-            .replacing(
-                "image: bitnami/jmx-exporter",
-                "image: mailer, environment: { OPTS: '-javaagent:/a.jar=9000:/config.yml' }");
-    Team now = before.replacing("9000:/config.yml", "9001:" + path);
-
-    assertThat(changes(before, now).contains("regression")).isEqualTo(isLost);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "'  mapping.yml:'                         | '  statsd.yml:'                                                       | true",
-        "{ name: map, mountPath: /etc/statsd },   | ''                                                                    | true",
-        "name: mail_queue_depth                   | name: mails                                                           | true",
-        "mountPath: /etc/statsd                   | mountPath: /etc/statsd/mapping.yml, subPath: mapping.yml              | false",
-        "configMap: { name: mapping }             | configMap: { name: created-elsewhere }                                | false"
-      })
-  void aPodMustMountTheEntryOfItsConfigMap(String text, String edit, boolean isLost) {
-    Team before =
-        Team.alertingOn("mail_queue_depth > 100")
-            .adding("ops/prometheus.yml", JOB.replace("custom:9000", "mails.shop.svc:9000"))
-            .adding(
-                "deploy/mails.yaml",
-                """
-                apiVersion: v1
-                kind: ConfigMap
-                metadata: { name: mapping }
-                data:
-                  mapping.yml: |
-                    mappings: [{ match: mail.size, name: mail_queue_depth }]
-                ---
-                apiVersion: v1
-                kind: Service
-                metadata: { name: mails }
-                spec: { selector: { app: mails }, ports: [{ port: 9000 }] }
-                ---
-                apiVersion: apps/v1
-                kind: Deployment
-                metadata: { name: mails }
-                spec:
-                  template:
-                    metadata: { labels: { app: mails } }
-                    spec:
-                      containers:
-                        - { name: app, image: mailer, command: [sh, run.sh] }
-                        - name: exporter
-                          image: prom/statsd-exporter
-                          args: [--statsd.mapping-config=/etc/statsd/mapping.yml]
-                          volumeMounts: [{ name: map, mountPath: /etc/statsd }, { name: tmp, mountPath: /tmp }]
-                      volumes: [{ name: map, configMap: { name: mapping } }, { name: tmp, emptyDir: {} }]
-                """);
-
-    assertThat(changes(before, before.replacing(text, edit)).contains("regression"))
-        .isEqualTo(isLost);
-  }
-
-  @Test
-  void settingsCanMoveIntoTheComposeFile() {
-    Team before = Exporter.STATSD.team();
-    Team now =
-        before
-            .without(SETTINGS)
-            .replacing(
-                "volumes: [" + MOUNT + "]", "configs: [{ source: map, target: /config.yml }]")
-            .adding(
-                "compose.yaml",
-                "configs:\n  map:\n    content: |\n      " + Exporter.STATSD.settings + "\n");
-
-    assertThat(changes(before, now)).isEmpty();
-    assertThat(changes(now, now.replacing("name: mail_queue_depth", "name: mails")))
-        .containsExactly("regression");
   }
 
   @Test
@@ -416,19 +244,5 @@ class ExporterSettingsTest {
     assertThat(changes(before, removed.adding(SETTINGS + ".j2", Exporter.JSON.settings)))
         .containsExactly("not-compared");
     assertThat(changes(before, removed)).containsExactly("regression");
-  }
-
-  private static Team withCollectorFile() {
-    return Exporter.SQL
-        .team()
-        .without(SETTINGS)
-        .adding(SETTINGS, "target: { collectors: [mails] }\ncollector_files: ['m*.yml']")
-        .adding(
-            "ops/mails.yml", "collector_name: mails\nmetrics: [{ metric_name: mail_queue_depth }]")
-        .replacing(MOUNT, MOUNT + ", ./ops/mails.yml:/mails.collector.yml");
-  }
-
-  private static List<String> changes(Team before, Team now) {
-    return now.since(before).newFindings().stream().map(AuditFinding::check).toList();
   }
 }

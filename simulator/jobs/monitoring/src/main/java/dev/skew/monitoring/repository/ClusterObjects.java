@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -20,6 +21,9 @@ public final class ClusterObjects {
 
   private static final Pattern LITERAL_NAME =
       Pattern.compile("(?m)metadata:[\\s{]*+name: *+[\"']?[a-z0-9][a-z0-9.-]*+[\"']? *+([,}]|$)");
+
+  private static final Pattern SERVICE_HOST =
+      Pattern.compile("([^.]+)(?:\\.([^.]+)(?:\\.svc(?:\\..*)?)?)?");
 
   private final Repository repository;
   private final Overlays overlays;
@@ -80,6 +84,23 @@ public final class ClusterObjects {
   /** The objects of any kind and namespace. */
   public List<Manifest> named(String name) {
     return byName.getOrDefault(name, List.of());
+  }
+
+  /** The objects whose name is the first label of a host name, in any namespace or domain. */
+  public List<Manifest> namedLike(String host) {
+    return named(host.split("\\.", -1)[0]);
+  }
+
+  /** The Services to which the DNS of a cluster can resolve a host name. */
+  public List<Manifest> servicesAt(String host) {
+    Matcher parts = SERVICE_HOST.matcher(host);
+    if (!parts.matches()) {
+      return List.of();
+    }
+    Optional<String> namespace = Optional.ofNullable(parts.group(2));
+    return named(parts.group(1)).stream()
+        .filter(each -> each.isService() && mayBeIn(each, namespace))
+        .toList();
   }
 
   /** The workloads whose pods a Service selects. A workload stands for itself. */

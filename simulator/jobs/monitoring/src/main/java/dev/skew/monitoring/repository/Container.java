@@ -111,11 +111,14 @@ public record Container(
 
   /** Without a setting, the directory that the images of the Prometheus project use. */
   public String workingDirectory() {
+    return statedWorkingDirectory().orElse("/" + program());
+  }
+
+  public Optional<String> statedWorkingDirectory() {
     return definitions.stream()
         .flatMap(each -> each.part("working_dir").or(() -> each.part("workingDir")).stream())
         .map(ConfigFile::text)
-        .findFirst()
-        .orElse("/" + program());
+        .findFirst();
   }
 
   /** The paths at which it sees a file. A mount hides what an outer one has at its place. */

@@ -47,4 +47,10 @@ public record Mount(String target, Optional<String> source, Optional<Origin> exa
         .flatMap(each -> FileNames.below(each, id))
         .map(rest -> target + rest);
   }
+
+  /** The ID of the file at a path inside it, if its content is in the repository. */
+  public Optional<String> idAt(String path) {
+    return source.flatMap(
+        each -> FileNames.below(target, path).map(rest -> (each + rest).replaceFirst("^/", "")));
+  }
 }

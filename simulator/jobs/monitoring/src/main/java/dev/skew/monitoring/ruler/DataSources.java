@@ -81,7 +81,7 @@ public record DataSources(
     if (container.workload().isEmpty()) {
       return hosts.resolve(address.host()).contains(container);
     }
-    return cluster.named(address.host().split("\\.", -1)[0]).stream()
+    return cluster.namedLike(address.host()).stream()
         .filter(Manifest::isService)
         .anyMatch(service -> cluster.workloadsOf(service).contains(container.workload().get()));
   }

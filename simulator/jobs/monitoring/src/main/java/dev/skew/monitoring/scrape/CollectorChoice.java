@@ -13,6 +13,11 @@ public record CollectorChoice(SettingsFile file) {
     return users(settings).anyMatch(each -> each.has("collectors") || each.has("data_source_name"));
   }
 
+  /** A template can become the main settings. */
+  static boolean mayBeIn(ConfigFile document) {
+    return isIn(document) || document.hasTemplatedKeys() || Placeholders.areIn(document.text());
+  }
+
   /** Whether the target or a job runs a collector. */
   public boolean maySelect(String collector) {
     return users(file.content())

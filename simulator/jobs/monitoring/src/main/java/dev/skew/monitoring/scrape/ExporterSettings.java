@@ -1,7 +1,6 @@
 package dev.skew.monitoring.scrape;
 
 import dev.skew.monitoring.repository.ConfigFile;
-import dev.skew.monitoring.repository.Mount;
 import dev.skew.monitoring.repository.Repository;
 import dev.skew.monitoring.scrape.DefinedMetric.Exporter;
 import java.util.ArrayList;
@@ -62,6 +61,30 @@ public final class ExporterSettings {
     return content().choices;
   }
 
+  /**
+   * Whether the repository has a file or an entry of a ConfigMap with this ID, but an SQL exporter
+   * finds no main settings in it.
+   */
+  public boolean isUnusableChoice(String id) {
+    List<List<ConfigFile>> versions = versionsOf(id);
+    return !versions.isEmpty()
+        && versions.stream().flatMap(List::stream).noneMatch(CollectorChoice::mayBeIn);
+  }
+
+  /** The documents of a file. Several ConfigMaps can have the same name. */
+  private List<List<ConfigFile>> versionsOf(String id) {
+    if (repository.files().containsKey(id)) {
+      return List.of(repository.parse(id));
+    }
+    return repository.ofKind("ConfigMap").stream()
+        .flatMap(
+            map ->
+                map.file().entries("data").entrySet().stream()
+                    .filter(entry -> Repository.entryId(map.name(), entry.getKey()).equals(id)))
+        .map(entry -> Repository.parse(entry.getValue(), entry.getValue().text()))
+        .toList();
+  }
+
   /** Whether some mapping of StatsD has this value of {@code match}. */
   public boolean hasMapping(String match) {
     return content().mappedNames.contains(match);
@@ -90,10 +113,12 @@ public final class ExporterSettings {
     if (!document.text("kind").equals("ConfigMap")) {
       return document.descendants().flatMap(value -> sectionsOfText(value, Optional.empty()));
     }
-    String volume = Mount.volume(document.text("metadata", "name"));
+    String name = document.text("metadata", "name");
     return document.entries("data").entrySet().stream()
         .flatMap(
-            each -> sectionsOfText(each.getValue(), Optional.of(volume + "/" + each.getKey())));
+            each ->
+                sectionsOfText(
+                    each.getValue(), Optional.of(Repository.entryId(name, each.getKey()))));
   }
 
   private static Stream<Section> sectionsOfText(ConfigFile value, Optional<String> id) {

@@ -231,10 +231,11 @@ public final class KubernetesDiscovery {
             .map(Map.Entry::getKey)
             .toList();
     return new Target(
-        target.labels().withUnknown(unknown),
-        target.address().filter(each -> !isMadeUp.test(each.host())),
-        target.probedUrl().filter(isMadeUp.negate()),
-        target.workload(),
-        target.origin());
+            target.labels().withUnknown(unknown),
+            target.address().filter(each -> !isMadeUp.test(each.host())),
+            target.probedUrl().filter(isMadeUp.negate()),
+            target.workload(),
+            target.origin())
+        .requesting(target.module());
   }
 }

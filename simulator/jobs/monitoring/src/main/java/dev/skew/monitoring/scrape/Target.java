@@ -16,6 +16,8 @@ import java.util.Optional;
  * @param workload the Service or the workload of the repository that discovery finds
  * @param presumedNames if the repository lacks that object, the names by which a monitor selects it
  * @param port empty if it is not known; a template can state it although its host is not known
+ * @param module the parameter {@code module} of its scrapes, which is empty if they have none;
+ *     nothing if it is not known
  */
 public record Target(
     PartialLabels labels,
@@ -24,24 +26,8 @@ public record Target(
     Optional<Manifest> workload,
     Origin origin,
     List<String> presumedNames,
-    String port) {
-
-  public Target(
-      PartialLabels labels,
-      Optional<Address> address,
-      Optional<String> probedUrl,
-      Optional<Manifest> workload,
-      Origin origin,
-      List<String> presumedNames) {
-    this(
-        labels,
-        address,
-        probedUrl,
-        workload,
-        origin,
-        presumedNames,
-        address.map(Address::port).orElse(""));
-  }
+    String port,
+    Optional<String> module) {
 
   public Target(
       PartialLabels labels,
@@ -49,11 +35,20 @@ public record Target(
       Optional<String> probedUrl,
       Optional<Manifest> workload,
       Origin origin) {
-    this(labels, address, probedUrl, workload, origin, List.of());
+    this(
+        labels,
+        address,
+        probedUrl,
+        workload,
+        origin,
+        List.of(),
+        address.map(Address::port).orElse(""),
+        Optional.empty());
   }
 
   public static final String ADDRESS = "__address__";
   public static final String PROBED = "__param_target";
+  private static final String MODULE = "__param_module";
 
   /**
    * Relabels a target as Prometheus does ({@code scrape/target.go}); empty if it is dropped.
@@ -76,11 +71,12 @@ public record Target(
         labels.keeping(labels.names().stream().filter(name -> !name.startsWith("__")).toList());
     return Optional.of(
         new Target(
-            labels.isOpen() && relabeling.mapsLabels() ? stored.opened() : stored,
-            address.flatMap(Address::parse),
-            labels.value(PROBED).filter(url -> !url.isEmpty()),
-            Optional.empty(),
-            origin));
+                labels.isOpen() && relabeling.mapsLabels() ? stored.opened() : stored,
+                address.flatMap(Address::parse),
+                labels.value(PROBED).filter(url -> !url.isEmpty()),
+                Optional.empty(),
+                origin)
+            .requesting(labels.closed().value(MODULE)));
   }
 
   /** A target of which only the address is stated. */
@@ -89,23 +85,32 @@ public record Target(
   }
 
   Target withAnyFurtherLabels() {
-    return new Target(labels.opened(), address, probedUrl, workload, origin, presumedNames, port);
+    return withLabels(labels.opened());
+  }
+
+  public Target withLabels(PartialLabels others) {
+    return new Target(others, address, probedUrl, workload, origin, presumedNames, port, module);
+  }
+
+  Target requesting(Optional<String> other) {
+    return new Target(labels, address, probedUrl, workload, origin, presumedNames, port, other);
   }
 
   /** Takes the port from an address as it is written, if that ends with one. */
   Target withPortOf(String written) {
     String last = written.substring(written.lastIndexOf(':') + 1);
     return written.contains(":") && last.matches("\\d+")
-        ? new Target(labels, address, probedUrl, workload, origin, presumedNames, last)
+        ? new Target(labels, address, probedUrl, workload, origin, presumedNames, last, module)
         : this;
   }
 
   public Target ofWorkload(Manifest object) {
-    return new Target(labels, address, probedUrl, Optional.of(object), origin);
+    return new Target(
+        labels, address, probedUrl, Optional.of(object), origin, presumedNames, port, module);
   }
 
   public Target presumedAs(List<String> names) {
-    return new Target(labels, address, probedUrl, workload, origin, names);
+    return new Target(labels, address, probedUrl, workload, origin, names, port, module);
   }
 
   public Part part() {

@@ -94,13 +94,6 @@ record AgentOutput(PartialLabels externalLabels, Relabeling relabeling, Conclusi
             .map(RelabelConfig::targetLabel)
             .filter(name -> !name.isEmpty() && !name.startsWith("__"))
             .toList();
-    PartialLabels labels = target.labels().overriddenBy(externalLabels).withUnknown(written);
-    return new Target(
-        labels,
-        target.address(),
-        target.probedUrl(),
-        target.workload(),
-        target.origin(),
-        target.presumedNames());
+    return target.withLabels(target.labels().overriddenBy(externalLabels).withUnknown(written));
   }
 }

@@ -108,8 +108,7 @@ record Dependents(Wiring wiring) {
   List<Container> containersAt(Target target) {
     Stream<Manifest> named =
         target.address().stream()
-            .flatMap(
-                address -> wiring.cluster().named(address.host().split("\\.", -1)[0]).stream());
+            .flatMap(address -> wiring.cluster().namedLike(address.host()).stream());
     List<Manifest> objects = Stream.concat(named, target.workload().stream()).toList();
     List<Container> inPods =
         objects.isEmpty() ? List.of() : wiring.deployment().containersOf(objects);

@@ -68,7 +68,7 @@ final class Scraping {
     job.sightings().stream().filter(Sighting::mayBeKept).map(Sighting::object).forEach(this::watch);
     job.targets().stream()
         .flatMap(each -> Stream.concat(each.address().stream(), each.probed().stream()))
-        .flatMap(address -> wiring.cluster().named(address.host().split("\\.", -1)[0]).stream())
+        .flatMap(address -> wiring.cluster().namedLike(address.host()).stream())
         .forEach(this::watch);
   }
 
