@@ -28,6 +28,6 @@ steps:
   run: kubectl set env deployment/$ENTRY TIMEOUT=$TIMEOUT
   done: { did: chaos service timeout }
 - do: Verify that the retries have stopped
-  why: The alert takes a minute or two to resolve.
+  why: The alert counts the retries of the last minute, so it resolves some time after they stop.
   run: alerts
   done: { resolved: RetryStorm }
