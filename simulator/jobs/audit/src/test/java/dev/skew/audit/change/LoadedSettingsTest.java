@@ -101,8 +101,8 @@ class LoadedSettingsTest {
     Team now =
         before
             .without(SETTINGS)
-            .adding("ops/exporter.conf", target + "\ncollector_files: ['*']")
-            .replacing("./ops/exporter.yml", "./ops/exporter.conf");
+            .adding("ops/exporter.yml.prod", target + "\ncollector_files: ['*']")
+            .replacing("./ops/exporter.yml", "./ops/exporter.yml.prod");
 
     assertThat(changes(before, now).contains("regression")).isEqualTo(isLost);
   }
